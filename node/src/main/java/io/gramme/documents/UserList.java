@@ -2,9 +2,14 @@ package io.gramme.documents;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import java.util.Optional;
 
-/** {@code GET /admin/users}: all users with their grants, in the order of their names. */
-public record UserList(List<User> users) {
+/**
+ * {@code GET /admin/users}: all users with their grants, in the order of their names.
+ *
+ * @param warning present if the node may have missed changes
+ */
+public record UserList(List<User> users, Optional<String> warning) {
 
   /**
    * A user.

@@ -3,13 +3,13 @@ package io.gramme.http.admin;
 import io.gramme.cluster.access.ChangeId;
 import io.gramme.cluster.access.GrantScope;
 import io.gramme.cluster.access.Level;
+import io.gramme.cluster.access.Password;
 import io.gramme.cluster.access.Permission;
 import io.gramme.cluster.access.Secret;
 import io.gramme.core.model.Endpoint;
 import io.gramme.core.model.Excerpt;
 import io.gramme.core.model.Network;
 import io.gramme.core.model.NodeId;
-import io.gramme.core.model.PrintableText;
 import io.gramme.documents.Documents;
 import io.gramme.http.exchange.Warnings;
 import io.gramme.service.ring.MembershipRequest;
@@ -187,12 +187,13 @@ final class Document {
   /** A new password; empty if the field is missing. */
   private Optional<String> password(String name) {
     if (!has(name)) return Optional.empty();
-    if (value(name) instanceof String text
-        && !text.isEmpty()
-        && text.length() <= MAX_CHARACTERS
-        && PrintableText.of(text).equals(text)) return Optional.of(text);
+    if (value(name) instanceof String text && Password.isValid(text)) return Optional.of(text);
     throw new IllegalArgumentException(
-        "\"" + name + "\" must have 1 to " + MAX_CHARACTERS + " characters, without line breaks");
+        "\""
+            + name
+            + "\" must have 1 to "
+            + Password.MAX_CHARACTERS
+            + " characters, without line breaks");
   }
 
   /** The permissions of a grant, at least one. */

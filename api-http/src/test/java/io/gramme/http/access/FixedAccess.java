@@ -117,7 +117,8 @@ public final class FixedAccess implements Access {
     return new UserList(
         catalog.users().keySet().stream()
             .map(name -> new UserList.User(name, List.of(), 1, false, List.of()))
-            .toList());
+            .toList(),
+        Optional.empty());
   }
 
   private static CompletionStage<AdminResult> done(Object... request) {

@@ -110,7 +110,7 @@ public final class TypeCommands {
 
   private static NodeResponse list(NodeSession session, ParsedArguments parsed)
       throws NodeUnreachableException {
-    NodeResponse types = session.get("/admin/bucket-types");
+    NodeResponse types = show(session, "/admin/bucket-types");
     if (types.isDone() && !parsed.has(Program.JSON))
       session
           .console()

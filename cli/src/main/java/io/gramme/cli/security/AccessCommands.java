@@ -126,7 +126,8 @@ public final class AccessCommands {
     String change = parsed.first();
     rejectOthers(parsed, change.equals("add"), FROM, PASSWORD_FILE);
     rejectOthers(parsed, change.equals("secret"), REMOVE_OLDER);
-    if (change.equals("list") && parsed.arguments().size() == 1) return session.get(USERS);
+    if (change.equals("list") && parsed.arguments().size() == 1)
+      return warned(session, session.get(USERS));
     if (parsed.arguments().size() != 2)
       throw new IllegalArgumentException(
           "user list, user add NAME, user remove NAME, or user secret NAME");
@@ -244,12 +245,15 @@ public final class AccessCommands {
     return session.post(path, document);
   }
 
-  /** Prints the warning in the document of a node. */
+  /** Prints the warning and the note in the document of a node. */
   private static NodeResponse warned(NodeSession session, NodeResponse response) {
     response
         .tree()
         .optional("warning")
-        .ifPresent(it -> session.console().errorLine("Warning: " + it.asText() + "."));
+        .map(JsonNode::asText)
+        .ifPresent(
+            it -> session.console().errorLine("Warning: " + it + (it.endsWith("?") ? "" : ".")));
+    response.tree().optional("note").ifPresent(it -> session.console().errorLine(it.asText()));
     return response;
   }
 

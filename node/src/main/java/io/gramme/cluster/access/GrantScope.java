@@ -73,6 +73,12 @@ public record GrantScope(Extent extent, String type, Blob bucket) {
     };
   }
 
+  /** The sentence for a scope whose type does not exist, without a full stop. */
+  public String withoutType() {
+    String sentence = "there is no type " + type;
+    return extent == Extent.TYPE ? sentence + ". Did you mean default/" + type + "?" : sentence;
+  }
+
   private static boolean startsWith(Blob name, Blob prefix) {
     return name.size() >= prefix.size()
         && Arrays.equals(name.bytes(), 0, prefix.size(), prefix.bytes(), 0, prefix.size());

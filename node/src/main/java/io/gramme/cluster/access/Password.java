@@ -1,6 +1,7 @@
 package io.gramme.cluster.access;
 
 import io.gramme.core.model.Blob;
+import io.gramme.core.model.PrintableText;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import javax.crypto.SecretKeyFactory;
@@ -22,9 +23,19 @@ public record Password(int rounds, Blob salt, Blob hash) {
   /** The number of random bytes of a salt. */
   public static final int SALT_BYTES = 16;
 
+  /** The highest length of a new password. */
+  public static final int MAX_CHARACTERS = 300;
+
   static final int ROUNDS = 600_000;
 
   private static final int HASH_BITS = 256;
+
+  /** Whether a text is valid as a new password. */
+  public static boolean isValid(String text) {
+    return !text.isEmpty()
+        && text.length() <= MAX_CHARACTERS
+        && PrintableText.of(text).equals(text);
+  }
 
   /** The stored form of a password. Takes some tenths of a second. */
   public static Password of(String password, Blob salt) {

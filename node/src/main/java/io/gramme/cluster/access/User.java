@@ -40,6 +40,10 @@ public record User(
           Password.NONE,
           Map.of(GrantScope.ANY, Set.of(Permission.values())));
 
+  /** The valid names, for error texts. */
+  public static final String NAME_RULE =
+      "1 to 64 letters, digits, '-', '_' and '.', and not all, any, on, to, from or operator";
+
   /** Names that have a meaning in Riak's commands, and the name of {@link #OPERATOR}. */
   private static final Set<String> RESERVED =
       Set.of("all", "any", "on", "to", "from", OPERATOR.name());

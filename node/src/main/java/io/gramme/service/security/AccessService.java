@@ -3,6 +3,7 @@ package io.gramme.service.security;
 import io.gramme.cluster.access.AccessCatalog;
 import io.gramme.cluster.access.AccessChange;
 import io.gramme.cluster.access.AccessKeeper;
+import io.gramme.cluster.access.AccessLevel;
 import io.gramme.cluster.access.ChangeId;
 import io.gramme.cluster.access.CredentialCheck;
 import io.gramme.cluster.access.GrantScope;
@@ -119,7 +120,8 @@ public final class AccessService implements Access {
   @Override
   public UserList users() {
     return new UserList(
-        new TreeMap<>(catalog().users()).values().stream().map(AccessService::listed).toList());
+        new TreeMap<>(catalog().users()).values().stream().map(AccessService::listed).toList(),
+        isBehind() ? Optional.of(CatalogKeeper.CUT_OFF) : Optional.empty());
   }
 
   private static UserList.User listed(User user) {
@@ -145,10 +147,7 @@ public final class AccessService implements Access {
     if (!User.isName(name))
       return done(
           AdminResult.refused(
-              "'"
-                  + new Excerpt(name)
-                  + "' is not the name of a user: 1 to 64 letters, digits, '-', '_' and '.', and"
-                  + " not all, any, on, to, from or operator"));
+              "'" + new Excerpt(name) + "' is not the name of a user: " + User.NAME_RULE));
     if (login.password().isEmpty()) {
       String secret = login.secret().orElseGet(() -> Secret.create(random));
       return add(
@@ -198,8 +197,18 @@ public final class AccessService implements Access {
   @Override
   public CompletionStage<AdminResult> grant(
       String user, Set<Permission> permissions, GrantScope on, ChangeId id) {
+    boolean lacksType =
+        !on.equals(GrantScope.ANY)
+            && view.catalog().filter(all -> all.ofType(on.type()).isEmpty()).isPresent();
+    boolean isOff = catalog().levels().access() == AccessLevel.OFF;
     return change(
-        new AccessChange.AddGrant(user, permissions, on), id, named(user, Optional.empty()));
+        new AccessChange.AddGrant(user, permissions, on),
+        id,
+        new ChangedUser(
+            user,
+            Optional.empty(),
+            lacksType ? Optional.of(on.withoutType()) : Optional.empty(),
+            isOff ? Optional.of(ChangedUser.ACCESS_IS_OFF) : Optional.empty()));
   }
 
   @Override
