@@ -1,5 +1,6 @@
 package io.gramme.cli;
 
+import io.gramme.cli.session.NodeClient;
 import io.gramme.cli.terminal.Console;
 import java.io.ByteArrayInputStream;
 import java.io.OutputStream;
@@ -12,6 +13,10 @@ import java.util.Map;
 record CommandRun(int exit, String out, String err) {
 
   static CommandRun at(String node, String input, String... arguments) {
+    return with(LocalRing.CLIENT, node, input, arguments);
+  }
+
+  static CommandRun with(NodeClient client, String node, String input, String... arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     var streams =
@@ -20,7 +25,7 @@ record CommandRun(int exit, String out, String err) {
             OutputStream.nullOutputStream(),
             Console.Screen.NONE);
     int exit =
-        new Gramme(LocalRing.CLIENT, node, Map.of(), streams)
+        new Gramme(client, node, Map.of(), streams)
             .commandLine()
             .setOut(new PrintWriter(out, true))
             .setErr(new PrintWriter(err, true))

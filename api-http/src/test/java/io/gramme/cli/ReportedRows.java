@@ -2,6 +2,7 @@ package io.gramme.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gramme.client.Name;
 import io.gramme.client.Options;
 import io.gramme.client.Query;
@@ -134,6 +135,27 @@ final class ReportedRows {
                 (cell, out) ->
                     assertThat(cell.read("/types/@/props").at("/props/gramme_expires_in").asInt(-1))
                         .isZero())),
+        new Row<>(
+            "apply",
+            cell ->
+                cell.run(
+                    "apply - --wait 10",
+                    "buckets.\"default/%s\" { gramme_expires_in = 0, gramme_indexes.n_int = \"/n\" }"
+                        .formatted(cell.name())),
+            (cell, out) -> {
+              hasBothIndexes(cell);
+              assertThat(cell.properties().get("gramme_expires_in").asInt()).isZero();
+            }),
+        command(
+            "apply --print",
+            (cell, out) ->
+                assertThat(
+                        new ObjectMapper()
+                            .readTree(out)
+                            .path("buckets")
+                            .path("default/" + cell.name())
+                            .toString())
+                    .contains("n_num")),
         command(
             "types create @ n_val=1",
             (cell, out) ->

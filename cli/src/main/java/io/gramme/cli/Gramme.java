@@ -33,6 +33,7 @@ import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.session.TypedInput;
 import io.gramme.cli.session.WatchLoop;
+import io.gramme.cli.setup.ApplyCommand;
 import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.Program;
 import io.gramme.cli.terminal.TerminalWriter;
@@ -211,6 +212,7 @@ public record Gramme(
             () -> List.of(ListCommand.list(), QueryCommand.action(), FeedCommand.action()),
             () -> List.of(IndexCommands.action(), BucketCommands.count(), BucketCommands.empty()),
             TypeCommands::all,
+            () -> List.of(ApplyCommand.action()),
             FileCommands::all,
             RingCommands::all,
             StatusCommands::all,

@@ -124,6 +124,7 @@ class OutcomesTest {
     Path rows = Files.writeString(folder.resolve("orders.csv"), "id,customer\n1,7\n");
     return command
         .replace("orders.csv", rows + " --state " + folder.resolve("state"))
+        .replace("setup.conf", Files.writeString(folder.resolve("setup.conf"), "{}") + " --wait 0")
         .replace("all.jsonl.gz", folder.resolve("all.jsonl.gz").toString());
   }
 

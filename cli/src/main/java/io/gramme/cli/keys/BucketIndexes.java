@@ -91,7 +91,8 @@ public record BucketIndexes(NodeSession session, ObjectPath bucket) {
     change(request("DELETE", name), all);
   }
 
-  static String names(JsonNode members) {
+  /** The ids in a list of members, with commas between them. */
+  public static String names(JsonNode members) {
     return members.valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
   }
 

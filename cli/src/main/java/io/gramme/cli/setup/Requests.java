@@ -9,6 +9,7 @@ import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cluster.catalog.CatalogKeeper;
+import io.gramme.documents.ErrorReason;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,8 +48,7 @@ record Requests(NodeSession session) {
     String cannot = "The node at " + session.node() + " cannot " + what;
     if (!response.isDone())
       throw new StoppedException(
-          isTemporary(response) ? Exit.UNREACHABLE : Exit.REFUSED,
-          cannot + ": " + String.join("; ", response.reasons()));
+          exitOf(request, response), cannot + ": " + String.join("; ", response.reasons()));
     List<String> warnings = new ArrayList<>(sent.warnings());
     response.tree().optional("warning").ifPresent(it -> warnings.add(it.asText()));
     if (warnings.contains(CatalogKeeper.CUT_OFF))
@@ -58,8 +58,21 @@ record Requests(NodeSession session) {
     return response.tree();
   }
 
-  /** A proxy reports a failed node with 502 or 504. */
-  private static boolean isTemporary(NodeResponse response) {
+  /** A change that a node finds invalid can follow others, so it is no usage error. */
+  private static Exit exitOf(ObjectRequest request, NodeResponse response) {
+    if (isTemporary(request, response)) return Exit.UNREACHABLE;
+    return request.method().equals("GET") ? response.exit() : Exit.REFUSED;
+  }
+
+  /**
+   * A proxy reports a failed node with 502 or 504. A new ring does not know the versions of its
+   * members for a moment. The creation of a type conflicts while partitions move, or with another
+   * creation, which the next comparison finds.
+   */
+  private static boolean isTemporary(ObjectRequest request, NodeResponse response) {
+    if (response.status() == HttpStatus.SC_CONFLICT)
+      return response.reason() == ErrorReason.NEEDS_UPGRADE
+          || request.method().equals("POST") && request.path().startsWith("/types/");
     return response.status() >= HttpStatus.SC_BAD_GATEWAY
         && response.status() <= HttpStatus.SC_GATEWAY_TIMEOUT;
   }

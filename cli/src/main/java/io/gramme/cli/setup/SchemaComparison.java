@@ -93,17 +93,12 @@ public final class SchemaComparison {
     return List.copyOf(objections);
   }
 
-  /** Whether a type is consistent after the changes. */
-  boolean isConsistent(String type) {
-    return types.containsKey(type) && types.get(type).isConsistent();
-  }
-
   private boolean compareType(Scope scope, Map<String, Object> values) {
     Optional<BucketProperties> existing = ring.of(scope);
     if (existing.isEmpty()) return create(scope, values);
     BucketProperties before = existing.get();
     if (contradicts(scope, values, before)) return false;
-    Map<String, Object> change = differences(values, before);
+    Map<String, Object> change = differences(scope, values, before);
     if (!isValid(scope, values, change, before)) return false;
     if (!change.isEmpty()) fromTypes.add(new SetProperties(scope, change));
     types.put(scope.type(), before.with(change));
@@ -112,7 +107,7 @@ public final class SchemaComparison {
 
   private boolean create(Scope scope, Map<String, Object> values) {
     BucketProperties created = created(values);
-    Map<String, Object> change = differences(values, created);
+    Map<String, Object> change = differences(scope, values, created);
     // The precision can only decrease, so a new type begins with the highest.
     BucketProperties before = created.dataType().map(BucketProperties::newType).orElse(created);
     if (!isValid(scope, values, change, before)) return false;
@@ -174,7 +169,7 @@ public final class SchemaComparison {
       return;
     }
     BucketProperties before = afterItsType(scope);
-    Map<String, Object> change = differences(values, before);
+    Map<String, Object> change = differences(scope, values, before);
     if (!isValid(scope, values, change, before)) return;
     SortedMap<String, String> indexes = before.with(change).indexes().toProperty();
     change.remove(BucketProperties.INDEXES);
@@ -211,7 +206,8 @@ public final class SchemaComparison {
   }
 
   /** The values of the request, with all indexes that remain. */
-  private Map<String, Object> differences(Map<String, Object> values, BucketProperties before) {
+  private Map<String, Object> differences(
+      Scope scope, Map<String, Object> values, BucketProperties before) {
     Map<String, Object> all = before.asMap();
     Map<String, Object> change = new TreeMap<>(values);
     if (isExact) change.putIfAbsent(BucketProperties.INDEXES, Map.of());
@@ -225,9 +221,17 @@ public final class SchemaComparison {
     all.put(BucketProperties.CONSISTENT, before.isConsistent());
     all.put(BucketProperties.RIAK_CONSISTENT, before.isConsistent());
     all.put(BucketProperties.PUT_ONCE, before.putsOnce());
-    change.forEach((name, value) -> all.putIfAbsent(name, ""));
+    change.entrySet().removeIf(each -> isAbsent(scope, each.getKey(), each.getValue(), before));
     change.entrySet().removeAll(all.entrySet());
     return change;
+  }
+
+  /** Whether a value would remove a property without effect that is not set. */
+  private boolean isAbsent(Scope scope, String name, Object value, BucketProperties before) {
+    Map<String, Object> own =
+        scope.isType() ? before.asMap() : ring.buckets().getOrDefault(scope, Map.of());
+    return IneffectiveProperty.isRemoval(name, value, before)
+        && IneffectiveProperty.among(own, before).stream().noneMatch(it -> it.name().equals(name));
   }
 
   private boolean isValid(
