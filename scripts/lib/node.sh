@@ -7,7 +7,8 @@
 #   tls-dir   folder with its certificate, if it has one;  data-dir  its data directory; the node writes them
 #   tls-ca, tls-certificate   the names of these two files in that folder
 #   warning   warnings for the operator, one per line; the node writes it
-#   error     the reason why the node did not start, in one line; the node writes it
+#   error     the reason why the node did not start, in one line; the node writes it, or run after a failed set-up
+#   applying  exists until run has applied its set-up file
 #   options   options of scripts/gramme start, which the next start repeats
 #   out.log   output of the JVM;  gramme.log  log of the node
 
@@ -105,4 +106,4 @@ command_name() {
 node_address() { cat "$1/address" 2>/dev/null || true; }
 
 # Deletes what an earlier node wrote for the scripts: forget_node RUN_DIR
-forget_node() { rm -f "$1/address" "$1/error" "$1/warning" "$1"/tls-{dir,ca,certificate} "$1/data-dir"; }
+forget_node() { rm -f "$1/address" "$1/error" "$1/warning" "$1"/tls-{dir,ca,certificate} "$1/data-dir" "$1/applying"; }

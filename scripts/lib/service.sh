@@ -45,6 +45,7 @@ report_start() {
 # Whether the start is complete: has_started RUN_DIR STATE SECONDS. After a failed start, systemd stops the node. It must not
 # stop one that serves some requests, or one that only waits for the operator's "create" or "join".
 has_started() {
+  [ ! -e "$1/applying" ] || return 1
   case $2 in
     ready) return 0 ;;
     'in part'*) [ "$3" -ge "$PEERS_SECONDS" ] ;;

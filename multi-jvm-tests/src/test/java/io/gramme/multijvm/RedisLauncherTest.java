@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The option --redis gives a node that the programs of Redis can use. */
+/** The option --redis gives a node that the programs of Redis can use, also with --apply. */
 @Tag("tools")
 final class RedisLauncherTest {
 
@@ -73,6 +73,35 @@ final class RedisLauncherTest {
   void createsTypeOfNodeInForeground() throws Exception {
     done("scripts/gramme run --alone --redis" + OPTIONS + " >foreground.log 2>&1 &");
     Waiting.that("the port stores a key").until(() -> TOOLS.cli("set", "a", "b").equals("OK"));
+  }
+
+  @Test
+  void startsNewProjectOfManualWithOneCommand() throws Exception {
+    String page = Files.readString(Path.of("../docs/use/set-up.md"));
+    Files.writeString(INSTALLED.resolve("setup.conf"), page.split("```(hocon)?")[1]);
+    String lines = page.split("```(sh)?")[3].strip();
+    assertThat(done(lines + OPTIONS)).contains("add the user shop", "matches the file", "Ready");
+    assertThat(TOOLS.cli("set", "a", "b")).isEqualTo("OK");
+    assertThat(done("scripts/gramme index list people")).contains("city_bin", "built");
+  }
+
+  @Test
+  void stopsNodeInForegroundOnlyWhenItsSetUpFails() throws Exception {
+    String run = "GRAMME_APPLY=setup.conf scripts/gramme run --alone --redis" + OPTIONS;
+    Files.writeString(INSTALLED.resolve("setup.conf"), "types.a.ttl = 1");
+    assertThat(failed(run)).contains("line 1: ", "so the node stops");
+
+    Files.writeString(
+        INSTALLED.resolve("setup.conf"), "buckets.\"redis/db0\".gramme_changes = true");
+    done("rm -f foreground.log; " + run + " >foreground.log 2>&1 &");
+    Waiting.that("the set-up ends")
+        .until(
+            () ->
+                type("grep -q 'matches the file' foreground.log && test ! -e run/applying")
+                        .exitCode()
+                    == 0);
+    assertThat(done("scripts/gramme props --type redis db0"))
+        .containsPattern("gramme_changes +true");
   }
 
   @Test

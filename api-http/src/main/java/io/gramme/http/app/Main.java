@@ -90,7 +90,8 @@ public final class Main {
       LogSettings.apply(config);
       LOG.info("Gramme {} on Java {}", BuildVersion.OURS, Runtime.version());
       for (String warning : new DeprecatedSettings(config).warnings()) LOG.warn("{}", warning);
-      exitCode = run(config) == Node.StopReason.STOPPED ? 0 : 1;
+      boolean isStopped = run(config) == Node.StopReason.STOPPED;
+      exitCode = isStopped && !RunDirectory.ofThisProcess().hasError() ? 0 : 1;
     } catch (SettingRefusedException e) {
       reportFailure(e.getMessage());
     } catch (ConfigException | ConfigurationException e) {

@@ -61,6 +61,11 @@ record RunDirectory(Optional<Path> folder) {
     write(ERROR, line);
   }
 
+  /** Whether the script has stopped the node because its part of the start has failed. */
+  boolean hasError() {
+    return folder.filter(it -> Files.exists(it.resolve(ERROR))).isPresent();
+  }
+
   private void write(String file, String line) {
     folder.ifPresent(
         it -> {
