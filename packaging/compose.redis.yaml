@@ -7,12 +7,16 @@ services:
   n2: {environment: *redis, ports: ["127.0.0.1:6380:6379"]}
   n3: {environment: *redis, ports: ["127.0.0.1:6381:6379"]}
 
-  # Creates the type at the first start, and ends. A new ring can reject it for a moment.
+  # Creates the type at the first start, and ends.
   create-type:
     image: gramme
     entrypoint: [bash, -c]
-    command: ["gramme props --type redis || gramme types create redis gramme_consistent=true"]
+    command: ["echo 'types.redis.gramme_consistent = true' | gramme apply - --wait 300"]
     environment: {GRAMME_NODE: "n1:8098"}
-    restart: on-failure:10
     depends_on:
       create: {condition: service_completed_successfully}
+
+  # A set-up can have grants on the type.
+  apply:
+    depends_on:
+      create-type: {condition: service_completed_successfully}

@@ -42,6 +42,15 @@ services:
       n2: {condition: service_healthy}
       n3: {condition: service_healthy}
 
+  # Applies setup.conf, or the file that GRAMME_SETUP names, at each start, and ends.
+  apply:
+    image: gramme
+    entrypoint: [gramme, apply, /etc/gramme/setup.conf, --wait, "300"]
+    environment: {GRAMME_NODE: "n1:8098,n2:8098,n3:8098"}
+    volumes: ["${GRAMME_SETUP:-./setup.conf}:/etc/gramme/setup.conf:ro"]
+    depends_on:
+      create: {condition: service_completed_successfully}
+
 volumes:
   n1:
   n2:

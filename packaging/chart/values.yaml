@@ -38,6 +38,11 @@ backupClaim: ""
 # Opens the Redis port 6379 on the pods, the Service and the network policy. A change restarts one pod after the other.
 redis: false
 
+# Types, buckets and users, as in docs/use/set-up.md. A Job applies them at each revision.
+setup: {}
+# An existing Secret whose keys are the variables that secret_env and password_env name.
+setupSecret: ""
+
 # Further lines of application.conf. A change restarts one pod after the other.
 settings: ""
 jvmOptions: ""
@@ -45,9 +50,10 @@ jvmOptions: ""
 # An existing Secret with ca.pem, and with POD.key and POD.pem for each pod. Empty: no certificates.
 tlsSecret: ""
 
-# The two Jobs that change the members.
+# The two Jobs that change the members, and the one for the set-up.
 jobs:
-  # Seconds after which the Job that removes nodes fails. Give helm a longer --timeout. The Job that adds nodes has ten
+  # Seconds after which the Job that removes nodes fails, or an attempt at the set-up.
+  # Give helm a longer --timeout. The Job that adds nodes has ten
   # times as long, and continues after helm has ended.
   timeout: 3600
   # Lets an upgrade begin although a member is down or must not stop. Members still leave before a smaller size.
@@ -55,6 +61,7 @@ jobs:
   # Set it when all nodes have their certificates, and before "secure clients require".
   https: false
   # A user with the permissions observe and operate, and an existing Secret whose key "secret" has the user's secret.
+  # The Job for the set-up also needs the permissions of apply.
   user: ""
   userSecret: ""
 

@@ -77,7 +77,7 @@ gramme {
 {{ .Values.settings }}
 {{- end }}
 
-{{/* The spec of a Job. The arguments are the root, and "resize" or "shrink". */}}
+{{/* The spec of a Job. The arguments are the root, and "resize", "shrink" or "apply". */}}
 {{- define "gramme.job" -}}
 backoffLimit: 10
 # A killed attempt is repeated. A refusal is final, or the Job of an earlier size would undo the leaves of a later one.
@@ -94,11 +94,24 @@ template: {{- include "gramme.jobPod" . | nindent 2 }}
 {{- with $root := index . 0 -}}
 metadata:
   labels: {{- include "gramme.labels" (list . $task) | nindent 4 }}
+  {{- if eq $task "apply" }}
+  annotations:
+    gramme/setup: {{ toJson .Values.setup | toJson }}
+  {{- end }}
 spec:
   {{- include "gramme.pod" . | nindent 2 }}
   restartPolicy: Never
   containers:
     - {{ include "gramme.container" . | indent 6 | trim }}
+      {{- if eq $task "apply" }}
+      command: [gramme, apply, /etc/gramme/setup/setup.json]
+      {{- with .Values.setupSecret }}
+      envFrom: [{secretRef: {name: {{ quote . }}}}]
+      {{- end }}
+      args:
+        - --wait={{ int .Values.jobs.timeout }}
+        - --node={{ range until (min 3 .Values.replicas | int) }}{{ if . }},{{ end }}{{ $root.Release.Name }}-{{ . }}.{{ include "gramme.suffix" $root }}{{ end }}
+      {{- else }}
       command: [gramme, resize]
       args:
         {{- if eq $task "shrink" }}
@@ -113,6 +126,7 @@ spec:
         {{- if .Values.allowFewerReplicas }}
         - --allow-fewer-replicas
         {{- end }}
+      {{- end }}
         {{- if .Values.jobs.https }}
         - --ca=/etc/gramme/login/ca.pem
         {{- end }}
@@ -120,19 +134,31 @@ spec:
         - {{ print "--user=" . | quote }}
         - --secret-file=/etc/gramme/login/secret
         {{- end }}
+        {{- if ne $task "apply" }}
         {{- range until (int .Values.replicas) }}
         - {{ $root.Release.Name }}-{{ . }}.{{ include "gramme.suffix" $root }}
+        {{- end }}
         {{- end }}
       resources:
         requests: {cpu: 50m, memory: 384Mi}
         limits: {memory: 384Mi}
       volumeMounts:
         - {name: tmp, mountPath: /tmp}
+        {{- if eq $task "apply" }}
+        - {name: setup, mountPath: /etc/gramme/setup, readOnly: true}
+        {{- end }}
         {{- if .Values.jobs.https }}
         - {name: login, mountPath: /etc/gramme/login, readOnly: true}
         {{- end }}
   volumes:
     - {name: tmp, emptyDir: {}}
+    {{- if eq $task "apply" }}
+    - name: setup
+      downwardAPI:
+        items:
+          - path: setup.json
+            fieldRef: {fieldPath: "metadata.annotations['gramme/setup']"}
+    {{- end }}
     {{- if .Values.jobs.https }}
     - name: login
       projected:

@@ -19,3 +19,14 @@ metadata:
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
     helm.sh/hook-output-log-policy: hook-failed
 spec: {{- include "gramme.job" (list . "shrink") | nindent 2 }}
+{{- if .Values.setup }}
+{{- $apply := include "gramme.job" (list . "apply") }}
+---
+# It waits for the ring itself.
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: {{ .Release.Name }}-apply-{{ sha256sum (print $apply .Release.Revision) | trunc 10 }}
+  labels: {{- include "gramme.labels" (list . "apply") | nindent 4 }}
+spec: {{- $apply | nindent 2 }}
+{{- end }}

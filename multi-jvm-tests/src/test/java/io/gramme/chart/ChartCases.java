@@ -20,11 +20,11 @@ public final class ChartCases {
   }
 
   /**
-   * @param numbers the cases to run, from 1 to 9, and {@code tls} for the second half of 8; none
+   * @param numbers the cases to run, from 1 to 10, and {@code tls} for the second half of 8; none
    *     for all
    */
   public static void main(String[] numbers) {
-    List<String> all = List.of("1", "2", "3", "4", "5", "6", "7", "8", "9", "tls");
+    List<String> all = List.of("1", "2", "3", "4", "5", "6", "7", "8", "9", "10", "tls");
     List<String> wanted = numbers.length == 0 ? all : List.of(numbers);
     try {
       assertThat(wanted).isSubsetOf(all);
@@ -61,9 +61,8 @@ public final class ChartCases {
             "7", "a smaller size without a member; kubectl scale", accidents::shrinkWithoutMember),
         new Case("8", "uninstall, and install on the same volumes", this::reinstall),
         new Case(
-            "9",
-            "pod 0 is paused before an upgrade, and during one",
-            accidents::pauseDuringUpdate));
+            "9", "pod 0 is paused before an upgrade, and during one", accidents::pauseDuringUpdate),
+        new Case("10", "a set-up, and the Redis port of the Service", this::applySetUp));
   }
 
   private void run(List<String> wanted) {
@@ -88,6 +87,27 @@ public final class ChartCases {
   private void reinstall() {
     ring.uninstall();
     ring.install(ring.pods().size());
+  }
+
+  private void applySetUp() {
+    Lab.run("kubectl create secret generic users --from-literal SHOP=" + "s".repeat(43));
+    ring.with("redis=true,setupSecret=users,setup.types.redis.gramme_consistent=true")
+        .with("setup.users.shop.secret_env=SHOP,setup.users.shop.grants.redis[0]=get")
+        .upgrade(ring.pods().size());
+    assertThat(Lab.run(ring.command("user list"))).containsPattern("shop .* get +redis");
+
+    // The cluster has no proxy for Services, so this takes an address and the port from the
+    // endpoints.
+    String port =
+        Lab.run(
+                "kubectl get endpointslices -l kubernetes.io/service-name=%s -o jsonpath='{.items[0].ports[?(@.name==\"redis\")].port}'"
+                    .formatted(ring.name()))
+            .strip();
+    String replies =
+        Lab.run(
+            "exec 3<>/dev/tcp/%s/%s; printf 'SET a milk\\r\\nGET a\\r\\n' >&3; timeout 30 head -n 3 <&3"
+                .formatted(ring.ready().get(0).address(), port));
+    assertThat(replies.lines()).containsExactly("+OK", "$4", "milk");
   }
 
   /** A ring with TLS and enforced grants, under an id that the image does not know. */
