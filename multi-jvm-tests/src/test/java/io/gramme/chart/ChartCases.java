@@ -105,7 +105,7 @@ public final class ChartCases {
             .strip();
     String replies =
         Lab.run(
-            "exec 3<>/dev/tcp/%s/%s; printf 'SET a milk\\r\\nGET a\\r\\n' >&3; timeout 30 head -n 3 <&3"
+            "exec 3<>/dev/tcp/%s/%s; printf '%%s\\r\\n' '*3' '$3' SET '$1' a '$4' milk '*2' '$3' GET '$1' a >&3; timeout 30 head -n 3 <&3"
                 .formatted(ring.ready().get(0).address(), port));
     assertThat(replies.lines()).containsExactly("+OK", "$4", "milk");
   }

@@ -100,8 +100,7 @@ final class RedisLauncherTest {
                 type("grep -q 'matches the file' foreground.log && test ! -e run/applying")
                         .exitCode()
                     == 0);
-    assertThat(done("scripts/gramme props --type redis db0"))
-        .containsPattern("gramme_changes +true");
+    assertThat(done("scripts/gramme props --type redis db0")).contains("gramme_changes: true");
   }
 
   @Test
