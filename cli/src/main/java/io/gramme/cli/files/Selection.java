@@ -14,9 +14,9 @@ import java.util.Optional;
  * @param types empty for all
  * @param buckets names that apply in each type; empty for all
  */
-record Selection(List<String> types, List<String> buckets) {
+public record Selection(List<String> types, List<String> buckets) {
 
-  boolean contains(Scope scope) {
+  public boolean contains(Scope scope) {
     return (types.isEmpty() || types.contains(scope.type()))
         && (buckets.isEmpty()
             || scope.isType()

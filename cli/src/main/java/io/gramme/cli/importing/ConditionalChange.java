@@ -6,6 +6,7 @@ import io.gramme.cli.session.StoppedException;
 import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
+import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Value;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -17,6 +18,12 @@ import java.util.OptionalLong;
  * @param revision the revision that the key must still have; 0 for no value
  */
 record ConditionalChange(Kind kind, Siblings versions, long revision) {
+
+  /**
+   * The delete of a key without a value proposes nothing, so a failed write that one replica has
+   * accepted could still win. This value takes a higher ballot, and no client sees it.
+   */
+  private static final Content EXPIRED = Content.of(Value.text("").expiring(new Expiry.At(1)));
 
   /**
    * Decides. With {@link ExistingKeys#PROTECT}, the result replaces only a value of this import, or
@@ -37,6 +44,7 @@ record ConditionalChange(Kind kind, Siblings versions, long revision) {
     if (author.orElse(0) > run.writer().run()) throw KeyChange.overtaken();
     long revision = stored.isPresent() ? Ballots.revisionOf(current.get()) : 0;
     Content wanted = run.asRead(run.of(source, Siblings.NONE, false));
+    if (existing.follows()) return following(wanted, stored, revision, existing, run);
     if (wanted.equals(Content.ABSENT)) {
       if (stored.isEmpty()) return unchanged(Kind.ABSENT);
       if (existing == ExistingKeys.KEEP) return unchanged(Kind.PRESENT);
@@ -57,9 +65,34 @@ record ConditionalChange(Kind kind, Siblings versions, long revision) {
       throw new RejectedKeyException(
           "the key was deleted or has expired in this ring since the first import, and a copy can"
               + " undo the delete of a client");
-    Value value = mark.on((Value) wanted.siblings().get(0).payload());
-    return new ConditionalChange(
-        Kind.COPIED, run.of(Content.of(value), Siblings.NONE, false), revision);
+    return new ConditionalChange(Kind.COPIED, marked(wanted, run), revision);
+  }
+
+  private static ConditionalChange following(
+      Content wanted,
+      Optional<Value> stored,
+      long revision,
+      ExistingKeys existing,
+      KeyVersions run) {
+    OptionalLong author =
+        stored.map(new ImportMark(run.writer())::runOf).orElse(OptionalLong.empty());
+    boolean isAlone = stored.isEmpty() || author.isPresent();
+    boolean isAbsent = wanted.equals(Content.ABSENT);
+    boolean isEqual =
+        ContentDifference.isEqual(wanted, stored.map(Content::of).orElse(Content.ABSENT));
+    if (!isEqual && !isAlone) throw KeyChange.writtenByClient();
+    Kind kind = Kind.of(isEqual, isAbsent);
+    boolean rewrites =
+        existing == ExistingKeys.REWRITE && isAlone && author.orElse(0) < run.writer().run();
+    if (isEqual && !rewrites) return unchanged(kind);
+    if (isAbsent && stored.isPresent())
+      return new ConditionalChange(kind, run.tombstone(Siblings.NONE), revision);
+    return new ConditionalChange(kind, marked(isAbsent ? EXPIRED : wanted, run), revision);
+  }
+
+  private static Siblings marked(Content content, KeyVersions run) {
+    Value value = new ImportMark(run.writer()).on((Value) content.siblings().get(0).payload());
+    return run.of(Content.of(value), Siblings.NONE, false);
   }
 
   private static Optional<Value> valueOf(Version version) {

@@ -118,7 +118,7 @@ record ConsistentCopy(
         ConditionalChange change =
             ConditionalChange.of(
                 loaded.content(), page.records().get(position), claimedMillis, existing, run);
-        if (existing != ExistingKeys.PROTECT
+        if ((existing == ExistingKeys.KEEP || existing == ExistingKeys.OVERWRITE)
             && key.undoesLaterWrite(change, page.records().get(position)))
           throw new RejectedKeyException("a client has changed the key while the import wrote it");
         if (!change.versions().isEmpty())

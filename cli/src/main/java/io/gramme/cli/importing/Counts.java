@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The number of keys with each kind of outcome. Not thread-safe. */
-final class Counts {
+public final class Counts {
 
   private final Map<Outcome.Kind, Long> counts = new EnumMap<>(Outcome.Kind.class);
 
@@ -21,7 +21,7 @@ final class Counts {
     return read;
   }
 
-  void add(Outcome.Kind kind) {
+  public void add(Outcome.Kind kind) {
     counts.merge(kind, 1L, Long::sum);
   }
 
@@ -34,7 +34,7 @@ final class Counts {
   }
 
   /** The counts of all kinds. */
-  ObjectNode document() {
+  public ObjectNode document() {
     ObjectNode tree = NodeSession.document();
     for (Outcome.Kind kind : Outcome.Kind.values())
       tree.put(kind.field(), counts.getOrDefault(kind, 0L));
@@ -42,7 +42,7 @@ final class Counts {
   }
 
   /** For example {@code 12 keys: 10 copied; 2 equal}. */
-  String text() {
+  public String text() {
     String keys = total() + (total() == 1 ? " key" : " keys");
     if (counts.isEmpty()) return keys;
     return counts.entrySet().stream()

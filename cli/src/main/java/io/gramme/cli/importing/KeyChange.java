@@ -6,8 +6,10 @@ import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.core.causality.ImportWriter;
 import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.Version;
 import io.gramme.core.causality.VersionVector;
 import io.gramme.core.model.DataType;
+import io.gramme.core.model.DataTypeState;
 import java.util.Set;
 
 /**
@@ -39,6 +41,7 @@ record KeyChange(Kind kind, Siblings versions) {
     ImportWriter writer = run.writer();
     VersionVector seen = here.seen();
     if (writer.isOvertakenIn(seen)) throw overtaken();
+    if (situation.existing().follows()) return following(source, here, situation, run);
     Siblings own = new Siblings(here.versions().stream().filter(writer::hasCreated).toList());
     boolean isAlone = own.size() == here.size() || here.isDeleted() && !writer.isIn(seen);
     Content stored = Content.of(here);
@@ -67,6 +70,31 @@ record KeyChange(Kind kind, Siblings versions) {
           "a client has changed the key in this ring. If the file has its increments, a copy counts them twice");
     if (wanted.dataType().isPresent()) checkState(wanted, stored, seen, writer);
     return new KeyChange(Kind.CONCURRENT, versions);
+  }
+
+  private static KeyChange following(
+      Content source, Siblings here, Situation situation, KeyVersions run) {
+    boolean isAlone =
+        here.isDeleted()
+            || here.values().allMatch(it -> run.writer().hasCreated(it) || isRemoval(it));
+    Siblings versions = run.of(source, here, situation.keepsSiblings());
+    Content wanted = run.asRead(versions);
+    boolean isAbsent = wanted.equals(Content.ABSENT);
+    boolean isEqual = ContentDifference.isEqual(wanted, Content.of(here));
+    if (!isEqual && !isAlone) throw writtenByClient();
+    Kind kind = Kind.of(isEqual, isAbsent);
+    if (isEqual && !(isAlone && situation.existing() == ExistingKeys.REWRITE))
+      return unchanged(kind);
+    return new KeyChange(kind, isAbsent ? run.tombstone(here) : versions);
+  }
+
+  /** Whether a version is the delete of a convergent data type. */
+  private static boolean isRemoval(Version version) {
+    return version.payload() instanceof DataTypeState state && !state.exists();
+  }
+
+  static RejectedKeyException writtenByClient() {
+    return new RejectedKeyException("a client has written the key at the target");
   }
 
   /** The end of a run that finds the write of a later one. */

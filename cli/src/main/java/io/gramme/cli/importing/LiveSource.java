@@ -18,4 +18,9 @@ public interface LiveSource extends Source {
 
   /** The entry of a key that {@link #next} has not returned. A list of keys can miss some. */
   Item.Entry entry(Key key);
+
+  /** The differences in properties that a store finds without items, for a comparison. */
+  default List<String> differentProperties() {
+    return List.of();
+  }
 }

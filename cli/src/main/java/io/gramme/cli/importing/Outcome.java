@@ -18,10 +18,10 @@ import java.util.stream.Stream;
  * @param reason the cause of a {@linkplain Kind#isProblem problem}, or the content that a dry run
  *     shows; else empty
  */
-record Outcome(String origin, Optional<Key> key, Kind kind, String reason) {
+public record Outcome(String origin, Optional<Key> key, Kind kind, String reason) {
 
   /** The kinds, in the order of the report. */
-  enum Kind {
+  public enum Kind {
     COPIED("copied"),
     CONCURRENT("copied beside writes of clients"),
     DELETED("deleted, because the source no longer has them"),
@@ -40,6 +40,12 @@ record Outcome(String origin, Optional<Key> key, Kind kind, String reason) {
       this.words = words;
     }
 
+    /** The kind of a key that now agrees with the source. */
+    static Kind of(boolean wasEqual, boolean isAbsent) {
+      if (isAbsent) return wasEqual ? ABSENT : DELETED;
+      return wasEqual ? EQUAL : COPIED;
+    }
+
     /** The words after the number of keys. */
     String words() {
       return words;
@@ -51,7 +57,7 @@ record Outcome(String origin, Optional<Key> key, Kind kind, String reason) {
     }
 
     /** Whether the command names the key, and returns 1. */
-    boolean isProblem() {
+    public boolean isProblem() {
       return compareTo(MISSING) >= 0;
     }
   }
@@ -65,7 +71,7 @@ record Outcome(String origin, Optional<Key> key, Kind kind, String reason) {
   }
 
   /** The problem as one line, with the key as {@code get} and {@code put} take it. */
-  String line() {
+  public String line() {
     return line(key.map(it -> new KeyText(it).arguments()));
   }
 
@@ -81,7 +87,7 @@ record Outcome(String origin, Optional<Key> key, Kind kind, String reason) {
   }
 
   /** The problem as JSON. Names are percent-encoded, which keeps every byte. */
-  ObjectNode document() {
+  public ObjectNode document() {
     ObjectNode tree = NodeSession.document();
     if (!origin.isEmpty()) tree.put("origin", origin);
     key.ifPresent(

@@ -22,15 +22,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The files with which an import repeats and continues. Opening locks the directory, and stores a
- * new run number before any version has it.
+ * The files with which an import or a mirror repeats and continues. Opening locks the directory,
+ * and stores a new run number before any version has it.
  */
-final class StateDirectory implements AutoCloseable {
+public final class StateDirectory implements AutoCloseable {
 
   private static final int FORMAT = 1;
   private static final String LOCK = "lock";
-  private static final String STATE = "import.json";
-  private static final String NEXT_STATE = STATE + ".new";
+  private static final String NEXT = ".new";
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
@@ -50,47 +49,58 @@ final class StateDirectory implements AutoCloseable {
 
   private final Path path;
   private final FileChannel lock;
-  private final ImportWriter writer;
+  private final String stateFile;
+  private final SecureRandom random = new SecureRandom();
+  private ImportWriter writer;
   private Position position;
 
-  private StateDirectory(Path path, FileChannel lock) throws IOException {
+  private StateDirectory(Path path, String stateFile, FileChannel lock) throws IOException {
     this.path = path;
     this.lock = lock;
-    SecureRandom random = new SecureRandom();
+    this.stateFile = stateFile;
     Stored stored =
         read().orElseGet(() -> new Stored(FORMAT, random.nextLong(), 0, Position.START));
-    writer =
-        new ImportWriter(stored.writerId(), stored.run())
-            .next(Instant.now().getEpochSecond(), random.nextLong());
-    store(stored.position());
+    position = stored.position();
+    beginRunAfter(new ImportWriter(stored.writerId(), stored.run()));
+  }
+
+  /** Opens or creates the directory of an import. */
+  static StateDirectory open(Path path) throws IOException {
+    return open(path, "import");
   }
 
   /**
    * Opens or creates a directory.
    *
+   * @param command the only command that can use it
    * @throws StoppedException if another command uses it, or it has other files
    */
-  static StateDirectory open(Path path) throws IOException {
+  public static StateDirectory open(Path path, String command) throws IOException {
+    String stateFile = command + ".json";
     Files.createDirectories(path);
-    requireOwn(path);
+    requireOwn(path, stateFile);
     FileChannel lock =
         FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     try {
       if (!acquire(lock))
         throw refused(
-            "Another import uses " + path + ". Wait for it, or name another with --state.");
-      return new StateDirectory(path, lock);
+            "Another "
+                + command
+                + " uses "
+                + path
+                + ". Wait for it, or name another with --state.");
+      return new StateDirectory(path, stateFile, lock);
     } catch (IOException | RuntimeException e) {
       lock.close();
       throw e;
     }
   }
 
-  private static void requireOwn(Path path) throws IOException {
-    if (Files.exists(path.resolve(STATE))) return;
+  private static void requireOwn(Path path, String stateFile) throws IOException {
+    if (Files.exists(path.resolve(stateFile))) return;
     try (Stream<Path> files = Files.list(path)) {
       if (files.anyMatch(
-          it -> !Set.of(LOCK, STATE, NEXT_STATE).contains(it.getFileName().toString())))
+          it -> !Set.of(LOCK, stateFile + NEXT, stateFile).contains(it.getFileName().toString())))
         throw refused(path + " is neither empty nor a state directory. Name another with --state.");
     }
   }
@@ -104,7 +114,7 @@ final class StateDirectory implements AutoCloseable {
   }
 
   private Optional<Stored> read() throws IOException {
-    Path file = path.resolve(STATE);
+    Path file = path.resolve(stateFile);
     if (!Files.exists(file)) return Optional.empty();
     try {
       Stored stored =
@@ -119,12 +129,18 @@ final class StateDirectory implements AutoCloseable {
     throw refused(file + " is damaged, or belongs to a later version of this program.");
   }
 
-  Path path() {
+  public Path path() {
     return path;
   }
 
-  ImportWriter writer() {
+  public ImportWriter writer() {
     return writer;
+  }
+
+  /** Continues with the id of a writer, and stores a higher run number than it has. */
+  public void beginRunAfter(ImportWriter earlier) throws IOException {
+    writer = earlier.next(Instant.now().getEpochSecond(), random.nextLong());
+    store(position);
   }
 
   Position position() {
@@ -138,14 +154,14 @@ final class StateDirectory implements AutoCloseable {
   /** Replaces the position. A crash leaves the old or the new one. */
   void store(Position next) throws IOException {
     Stored stored = new Stored(FORMAT, writer.writerId(), writer.run(), next);
-    Path temporary = path.resolve(NEXT_STATE);
+    Path temporary = path.resolve(stateFile + NEXT);
     Files.write(
         temporary,
         JSON.writeValueAsBytes(stored),
         StandardOpenOption.CREATE,
         StandardOpenOption.TRUNCATE_EXISTING,
         StandardOpenOption.SYNC);
-    Files.move(temporary, path.resolve(STATE), StandardCopyOption.ATOMIC_MOVE);
+    Files.move(temporary, path.resolve(stateFile), StandardCopyOption.ATOMIC_MOVE);
     try (FileChannel folder = FileChannel.open(path)) {
       folder.force(true);
     }

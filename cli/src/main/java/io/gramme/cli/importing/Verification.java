@@ -42,6 +42,8 @@ final class Verification implements Mode {
 
   @Override
   public long begin() {
+    if (source instanceof LiveSource live)
+      live.differentProperties().forEach(report::differentProperty);
     return 0;
   }
 

@@ -42,6 +42,13 @@ public final class RingRecords {
   /** The names of a request and its bucket are encoded in its target, which has at most 32 KiB. */
   private static final int MAX_NAME_BYTES = 12 << 10;
 
+  /**
+   * A part of a list of keys.
+   *
+   * @param continuation where any node continues the list; empty at its end
+   */
+  public record KeyPage(List<Key> keys, String continuation) {}
+
   /** Some keys, and the first page of their records. */
   private record Begun(List<Key> keys, RecordPage page) {}
 
@@ -87,10 +94,29 @@ public final class RingRecords {
   private void forEachKey(Bucket bucket, Optional<Blob> after, Consumer<List<Key>> action) {
     forEachPage(
         Scope.of(bucket),
-        path(bucket) + "/index/$bucket/_?" + ObjectPath.AT_LEAST_QUORUM + "&max_results=",
+        keysPath(bucket),
         after.map(name -> new Continuation(TermEntry.ofKey(name)).text()).orElse(""),
-        page ->
-            action.accept(names(page.path("keys")).map(name -> new Key(bucket, name)).toList()));
+        page -> action.accept(keysIn(page, bucket)));
+  }
+
+  /**
+   * Reads one page of the keys of a bucket.
+   *
+   * @param continuation empty for the first page
+   * @param max at least 1; a page can have fewer
+   */
+  public KeyPage keys(Bucket bucket, String continuation, int max) {
+    JsonNode page =
+        page(Scope.of(bucket), keysPath(bucket) + Math.min(max, NAMES_PER_PAGE), continuation);
+    return new KeyPage(keysIn(page, bucket), page.path("continuation").asText(""));
+  }
+
+  private static String keysPath(Bucket bucket) {
+    return path(bucket) + "/index/$bucket/_?" + ObjectPath.AT_LEAST_QUORUM + "&max_results=";
+  }
+
+  private static List<Key> keysIn(JsonNode page, Bucket bucket) {
+    return names(page.path("keys")).map(name -> new Key(bucket, name)).toList();
   }
 
   /**
@@ -180,17 +206,21 @@ public final class RingRecords {
   private void forEachPage(Scope scope, String path, String first, Consumer<JsonNode> action) {
     String continuation = first;
     do {
-      String from =
-          continuation.isEmpty()
-              ? ""
-              : "&continuation=" + PercentCode.encode(Blob.utf8(continuation));
-      ObjectResponse response = get("list", scope, path + NAMES_PER_PAGE + "&encoded=true" + from);
-      JsonNode page = NodeResponse.of(response).tree();
-      if (!page.isObject())
-        throw new StoppedException(Exit.REFUSED, cannot("list", scope) + ": it returns no JSON");
+      JsonNode page = page(scope, path + NAMES_PER_PAGE, continuation);
       action.accept(page);
       continuation = page.path("continuation").asText("");
     } while (!continuation.isEmpty());
+  }
+
+  private JsonNode page(Scope scope, String path, String continuation) {
+    String from =
+        continuation.isEmpty()
+            ? ""
+            : "&continuation=" + PercentCode.encode(Blob.utf8(continuation));
+    JsonNode page = NodeResponse.of(get("list", scope, path + "&encoded=true" + from)).tree();
+    if (!page.isObject())
+      throw new StoppedException(Exit.REFUSED, cannot("list", scope) + ": it returns no JSON");
+    return page;
   }
 
   private static Stream<Blob> names(JsonNode list) {

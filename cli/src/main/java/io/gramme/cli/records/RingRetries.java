@@ -2,6 +2,7 @@ package io.gramme.cli.records;
 
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.terminal.Console;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -13,11 +14,21 @@ import java.util.function.Supplier;
  */
 public final class RingRetries {
 
+  /** For a command that handles each failure itself. */
+  public static final RingRetries NONE =
+      new RingRetries(Console.silent(), new Retries(1, Duration.ZERO));
+
   private final Console console;
+  private final Retries retries;
   private final AtomicBoolean hasSaid = new AtomicBoolean();
 
   public RingRetries(Console console) {
+    this(console, Retries.LONG);
+  }
+
+  private RingRetries(Console console, Retries retries) {
     this.console = console;
+    this.retries = retries;
   }
 
   /**
@@ -26,7 +37,7 @@ public final class RingRetries {
    * @param response provides the reasons of a temporary result
    */
   <T> T of(Supplier<T> request, Predicate<T> isTemporary, Function<T, NodeResponse> response) {
-    return Retries.LONG.of(
+    return retries.of(
         request,
         result -> {
           if (!isTemporary.test(result)) return false;
