@@ -35,14 +35,17 @@ public final class LocalRing {
   private final int partitions;
   private final int replicas;
   private final List<Integer> ports;
+  private final String furtherSettings;
   private final SortedMap<Integer, WholeNode> running = new TreeMap<>();
 
-  private LocalRing(Path folder, int partitions, int replicas, List<Integer> ports)
+  private LocalRing(
+      Path folder, int partitions, int replicas, List<Integer> ports, String furtherSettings)
       throws Exception {
     this.folder = folder;
     this.partitions = partitions;
     this.replicas = replicas;
     this.ports = ports;
+    this.furtherSettings = furtherSettings;
     for (int member = 0; member < ports.size(); member++) start(member);
     String members =
         running.values().stream()
@@ -60,14 +63,20 @@ public final class LocalRing {
 
   public static LocalRing create(Path folder, int members, int partitions, int replicas)
       throws Exception {
+    return create(folder, members, partitions, replicas, "");
+  }
+
+  /** A ring whose members have further settings. */
+  static LocalRing create(Path folder, int members, int partitions, int replicas, String settings)
+      throws Exception {
     List<Integer> ports = IntStream.range(0, members).mapToObj(i -> WholeNode.freePort()).toList();
-    return new LocalRing(folder, partitions, replicas, ports);
+    return new LocalRing(folder, partitions, replicas, ports, settings);
   }
 
   /** Stops this ring, and returns an empty one at the same addresses. */
   LocalRing createAgain() throws Exception {
     stop();
-    return new LocalRing(folder.resolve("again"), partitions, replicas, ports);
+    return new LocalRing(folder.resolve("again"), partitions, replicas, ports, furtherSettings);
   }
 
   void start(int member) throws Exception {
@@ -76,6 +85,7 @@ public final class LocalRing {
             .formatted(IDS.get(member), ports.get(member), partitions, replicas, backups());
     // The fifth member shows that a node runs the changes of a port that it does not open.
     if (member == 4) settings += "\ngramme.redis.port = 0";
+    settings += "\n" + furtherSettings;
     running.put(member, WholeNode.withoutRing(folder.resolve(IDS.get(member)), settings));
   }
 

@@ -85,7 +85,8 @@ final class ReportedRows {
             ofProperties(),
             ofUsers(),
             ofClient(),
-            ReportedFeeds.rows())
+            ReportedFeeds.rows(),
+            ReportedMirrors.rows())
         .flatMap(List::stream)
         .toList();
   }

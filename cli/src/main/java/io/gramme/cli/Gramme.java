@@ -15,6 +15,7 @@ import io.gramme.cli.keys.ListCommand;
 import io.gramme.cli.keys.PatchCommands;
 import io.gramme.cli.keys.QueryCommand;
 import io.gramme.cli.keys.TypeCommands;
+import io.gramme.cli.mirror.MirrorCommand;
 import io.gramme.cli.ring.OverviewCommands;
 import io.gramme.cli.ring.ReloadCommand;
 import io.gramme.cli.ring.RingCommands;
@@ -214,6 +215,7 @@ public record Gramme(
             TypeCommands::all,
             () -> List.of(ApplyCommand.action()),
             FileCommands::all,
+            () -> List.of(MirrorCommand.action()),
             RingCommands::all,
             StatusCommands::all,
             OverviewCommands::all,

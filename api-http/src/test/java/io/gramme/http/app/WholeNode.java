@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.gramme.api.connection.ConnectionSettings;
+import io.gramme.cluster.tls.Certificates;
+import io.gramme.cluster.tls.NodeTls;
 import io.gramme.config.Configuration;
 import io.gramme.config.RedisSettings;
 import io.gramme.core.causality.SteadyClock;
@@ -43,8 +45,7 @@ public final class WholeNode {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final PeerClocks clocks = new PeerClocks();
-  private final HttpPeerProbe probe =
-      new HttpPeerProbe(Duration.ofSeconds(20), Map.of(), Optional.empty());
+  private final HttpPeerProbe probe;
   private final AtomicReference<Config> source = new AtomicReference<>(ConfigFactory.empty());
   private final String address;
   private final Node node;
@@ -94,12 +95,15 @@ public final class WholeNode {
                         ReservedPorts.next())))
             .withFallback(Configuration.load());
     address = "127.0.0.1:" + config.getInt("gramme.http.port");
+    Optional<Certificates> certificates = Certificates.open(config);
+    Optional<NodeTls> tls = certificates.map(it -> new NodeTls(it, directory));
+    probe = new HttpPeerProbe(Duration.ofSeconds(20), Map.of(), tls);
     RingHttpClient client = new RingHttpClient(probe);
     SteadyClock clock = Node.clock(config, clocks::latest);
     node =
         Node.start(
             config,
-            new Node.PeerClients(ringProbe(), client, client, client, clock, Optional.empty()),
+            new Node.PeerClients(ringProbe(), client, client, client, clock, tls),
             FrontEnd.CHANGE_KINDS);
     pb = FrontEnd.pbPort(config);
     redisPort = RedisSettings.from(config).port();
@@ -107,7 +111,7 @@ public final class WholeNode {
             new ReloadedSettings(config, () -> source.get().withFallback(config)),
             clocks,
             probe,
-            Optional.empty(),
+            certificates,
             new HttpPorts(),
             pb,
             new RedisPort(RedisSettings.from(config)))

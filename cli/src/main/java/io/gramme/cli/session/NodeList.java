@@ -23,7 +23,7 @@ public record NodeList(String option, Optional<String> scheme, List<String> addr
   static final Set<String> COMMANDS_FOR_ANY_NODE =
       Set.of(
           ("get put del renew patch increment counter set map ls count empty index query feed types"
-                  + " props apply import export members ring user grant revoke")
+                  + " props apply import export mirror members ring user grant revoke")
               .split(" "));
 
   public NodeList {

@@ -1,0 +1,174 @@
+package io.gramme.cli.mirror;
+
+import com.google.common.collect.Lists;
+import io.gramme.cli.importing.ExistingKeys;
+import io.gramme.cli.importing.FollowingCopy;
+import io.gramme.cli.importing.Outcome;
+import io.gramme.cli.mirror.Progress.Place;
+import io.gramme.cli.mirror.Progress.Unlisted;
+import io.gramme.cli.records.RingProperties;
+import io.gramme.cli.records.RingRecords.KeyPage;
+import io.gramme.cli.session.NodeResponse.Exit;
+import io.gramme.cli.session.StoppedException;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Key;
+import io.gramme.service.backup.RecordBatch;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The part of a round for one bucket: it collects names, and then copies their keys. Each method
+ * throws {@link StoppedException} if a request fails. One thread collects, and several copy.
+ */
+final class BucketRound {
+
+  /** While a member is down and clients write, no page is complete or empty. */
+  private static final Duration LONGEST_COLLECTION = Duration.ofSeconds(2);
+
+  /** So many threads collect or copy at once. */
+  private static final int THREADS = 8;
+
+  /** Each part costs two further requests. */
+  private static final int MAX_PART = 8 * RecordBatch.MAX_ITEMS;
+
+  /** Some keys that one thread copies. */
+  record Part(BucketRound round, List<Key> keys, ExistingKeys existing) {}
+
+  private final Link link;
+  private final Bucket bucket;
+  private final Place before;
+  private final SourceFeed feed;
+  private final Set<Key> changed = new LinkedHashSet<>();
+  private final Set<Key> listed = new LinkedHashSet<>();
+  private Place after;
+  private boolean isFeedComplete;
+  private boolean hasBacklog;
+  private boolean isRead;
+  private volatile boolean hasFailed;
+
+  BucketRound(Link link, Bucket bucket, Place place) {
+    this.link = link;
+    this.bucket = bucket;
+    this.before = place;
+    this.after = place;
+    this.feed = new SourceFeed(link.source().session(), bucket);
+  }
+
+  /** Reads at least one page, also without room, because the source then checks the cursor. */
+  void readFeed(NameBudget budget) {
+    long endNanos = System.nanoTime() + LONGEST_COLLECTION.toNanos();
+    SourceFeed.Page page;
+    do {
+      int max = Math.max(1, Math.min(SourceFeed.MAX_KEYS, budget.room() / THREADS));
+      page = feed.after(after.cursor(), max);
+      budget.spend(page.keys());
+      changed.addAll(page.keys());
+      after = after.withCursor(page.cursor());
+      isRead = true;
+      isFeedComplete = page.isComplete();
+      hasBacklog = !isFeedComplete && page.keys().size() == max;
+    } while (!isFeedComplete
+        && !page.keys().isEmpty()
+        && budget.room() >= THREADS * RecordBatch.MAX_ITEMS
+        && System.nanoTime() - endNanos < 0);
+  }
+
+  /** Adds keys that an earlier round could not copy. */
+  void retry(List<Key> keys) {
+    changed.addAll(keys);
+  }
+
+  void readLists(NameBudget budget) {
+    while (after.lists() != Unlisted.NONE && budget.room() > 0) {
+      Site site = after.lists() == Unlisted.TARGET ? link.target() : link.source();
+      KeyPage page = site.records().keys(bucket, after.continuation(), budget.room());
+      budget.spend(page.keys());
+      page.keys().stream().filter(key -> !changed.contains(key)).forEach(listed::add);
+      after = after.afterPage(page.continuation());
+      hasBacklog = true;
+    }
+  }
+
+  /** Each key is in one part, because a run writes a key once. */
+  List<Part> parts() {
+    return Stream.concat(parts(changed, ExistingKeys.REWRITE), parts(listed, ExistingKeys.FOLLOW))
+        .toList();
+  }
+
+  private Stream<Part> parts(Set<Key> keys, ExistingKeys existing) {
+    int batches = keys.size() / (THREADS * RecordBatch.MAX_ITEMS) + 1;
+    return Lists.partition(List.copyOf(keys), Math.min(MAX_PART, batches * RecordBatch.MAX_ITEMS))
+        .stream()
+        .map(some -> new Part(this, some, existing));
+  }
+
+  /**
+   * Copies a part. A source that is wiped or restored returns records without any error, so its
+   * feed must accept the cursor between each read and the writes that follow from it.
+   *
+   * @param checkTarget throws if the mirror must not write any more
+   */
+  List<Outcome> copy(Part part, FollowingCopy run, Runnable checkTarget) {
+    if (hasFailed) return List.of();
+    Runnable afterReads =
+        () -> {
+          feed.after(after.cursor(), 1);
+          checkTarget.run();
+        };
+    try {
+      return run.copy(
+          SourceReads.entries(link.source().records(), part.keys(), afterReads),
+          propertiesAtTarget(),
+          part.existing());
+    } catch (StoppedException e) {
+      hasFailed = true;
+      throw e;
+    }
+  }
+
+  private BucketProperties propertiesAtTarget() {
+    return new RingProperties(link.target().session(), false)
+        .read(Scope.of(bucket))
+        .orElseThrow(
+            () ->
+                new StoppedException(
+                    Exit.REFUSED, "The target has no bucket type " + bucket.type() + "."));
+  }
+
+  Bucket bucket() {
+    return bucket;
+  }
+
+  /** Where the next round continues. After a failure, it collects the same names again. */
+  Place place() {
+    return hasFailed ? before : after;
+  }
+
+  /** Whether the source has accepted the cursor in this round. */
+  boolean isRead() {
+    return isRead;
+  }
+
+  boolean hasFailed() {
+    return hasFailed;
+  }
+
+  /** Whether the target has everything from before this round. */
+  boolean isComplete() {
+    return !hasFailed && isFeedComplete && after.lists() == Unlisted.NONE;
+  }
+
+  /** Whether it has copied keys of a list, or as many changes as it had room for. */
+  boolean hasBacklog() {
+    return !hasFailed && hasBacklog;
+  }
+
+  boolean hasNames() {
+    return !changed.isEmpty() || !listed.isEmpty();
+  }
+}

@@ -1,0 +1,90 @@
+package io.gramme.cli.mirror;
+
+import io.gramme.cli.files.Selection;
+import io.gramme.cli.importing.FollowingCopy;
+import io.gramme.cli.records.RecordSender;
+import io.gramme.cli.records.RingProperties;
+import io.gramme.cli.records.RingRetries;
+import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.session.StoppedException;
+import io.gramme.cli.terminal.Console;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.core.model.Bucket;
+
+/**
+ * What all rounds of a mirror share. Each method throws {@link StoppedException} if a request
+ * fails.
+ */
+record Link(Site source, Site target, Selection selection, MirrorFolder folder, Console console) {
+
+  /** The name of the mirror's key at the target. */
+  String id() {
+    return MirrorRecord.idOf(folder.writer());
+  }
+
+  /**
+   * Returns a sender that fails after the node has started again, so that no round ends in another
+   * ring than it has begun.
+   */
+  RecordSender newSender() {
+    NodeSession session = target.session();
+    RecordSender sender = new RecordSender(session.node(), session.client(), RingRetries.NONE);
+    sender.begin();
+    return sender;
+  }
+
+  /** The writes of the latest run. */
+  FollowingCopy run(RecordSender sender, MirrorKeys read) {
+    return new FollowingCopy(target.records(), sender, read.page(), folder.writer());
+  }
+
+  /** The key of this mirror after the latest run. */
+  MirrorRecord record(long completeMillis) {
+    return new MirrorRecord(
+        id(),
+        folder.progress().folder(),
+        folder.writer().run(),
+        source.name(),
+        folder.conflicts().count(),
+        completeMillis);
+  }
+
+  /** Throws if an operator has ended this mirror. */
+  void requireNotEnded(MirrorKeys keys) {
+    if (keys.ended().contains(id())) throw ended();
+  }
+
+  static CannotContinueException ended() {
+    return new CannotContinueException(
+        "The mirror has ended: an operator has run 'mirror end' at the target, whose clients may"
+            + " have written since. A new mirror needs empty buckets there, and a new folder.");
+  }
+
+  /**
+   * Returns the key of this mirror, if the folder may continue it.
+   *
+   * @throws CannotContinueException otherwise
+   */
+  MirrorRecord ownRecord(MirrorKeys keys) {
+    requireNotEnded(keys);
+    if (keys.records().isEmpty())
+      throw CannotContinueException.needsResync(
+          "The target lacks the key of this mirror. It was wiped, or is another ring.");
+    MirrorRecord record = keys.records().get(0);
+    if (!record.folder().equals(folder.progress().folder()))
+      throw new CannotContinueException(
+          "A mirror with another folder has taken the place of this one. Use only that.");
+    if (record.round() < folder.progress().round())
+      throw CannotContinueException.needsResync(
+          "The target lacks the last rounds of this mirror. It was restored from a backup.");
+    return record;
+  }
+
+  /** The end of a mirror that finds keys which it has not written. */
+  static CannotContinueException filledBucket(Bucket bucket) {
+    return new CannotContinueException(
+        ("The %s has keys at the target before its first copy. Empty it there, or leave it out with"
+                + " --type and --bucket. If this mirror has written them, add --once --resync.")
+            .formatted(RingProperties.nameOf(Scope.of(bucket))));
+  }
+}
