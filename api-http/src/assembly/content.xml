@@ -23,6 +23,7 @@
         <exclude>demo</exclude>
         <exclude>dev-cluster</exclude>
         <exclude>measure-listing</exclude>
+        <exclude>measure-mirror</exclude>
         <exclude>measure-transfer</exclude>
         <exclude>simulate</exclude>
         <exclude>soak</exclude>

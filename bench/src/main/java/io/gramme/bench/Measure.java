@@ -2,6 +2,7 @@ package io.gramme.bench;
 
 import io.gramme.bench.export.MeasureExport;
 import io.gramme.bench.failover.MeasureFailover;
+import io.gramme.bench.failover.RelayCommand;
 import io.gramme.bench.fuzz.Fuzz;
 import io.gramme.bench.load.Bench;
 import io.gramme.bench.load.Beside;
@@ -39,6 +40,7 @@ public final class Measure {
           Map.entry("measure-failover", MeasureFailover::new),
           Map.entry("measure-healing", MeasureHealing::new),
           Map.entry("port-bench", PortBench::new),
+          Map.entry("relay", RelayCommand::new),
           Map.entry("ring-lab", RingLab::new),
           Map.entry("versus-bench", VersusBench::new));
 
