@@ -7,14 +7,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
 import io.gramme.http.app.RedisConnection;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -240,6 +243,30 @@ class MirrorTest {
     source.configure("/types/partly/buckets/off", FEED);
     pair.once();
     pair.assertEqualExports();
+  }
+
+  @Test
+  void isNeverCompleteBeyondAWriteIntoANewBucket() throws Exception {
+    MirrorPair pair = pairOf("growing", "");
+    source.change(put(key("growing", "k"), "1"));
+    String added = "/types/growing/buckets/new/keys/k";
+    AtomicReference<Instant> written = new AtomicReference<>(Instant.MAX);
+    MirrorPair.Network writingAfterTheSurvey =
+        (node, request, client) -> {
+          if (written.get().equals(Instant.MAX) && MirrorPair.writesInto("growing", request)) {
+            source.change(put(added, "2"));
+            written.set(Instant.now());
+          }
+          JsonNode status = pair.status();
+          if (status.hasNonNull("complete_at")
+              && Instant.parse(status.path("complete_at").asText()).isAfter(written.get()))
+            throw new MirrorPair.Kill();
+          return client.exchange(node, request);
+        };
+
+    assertThatThrownBy(() -> pair.run(writingAfterTheSurvey)).isInstanceOf(MirrorPair.Kill.class);
+
+    assertThat(target.get(added).text()).isEqualTo("2");
   }
 
   @Test

@@ -26,11 +26,12 @@ final class Mirror {
   private final Link link;
   private final Counts counts;
   private final Console console;
+  private final KnownBuckets known = new KnownBuckets();
   private Round.Plan plan = new Round.Plan(true, true, NameBudget.MAX_NAMES);
   private long surveyNanos;
   private long progressNanos = System.nanoTime();
   private OptionalLong shownNanos = OptionalLong.empty();
-  private boolean isShownCurrent;
+  private Optional<String> shownVerdict = Optional.empty();
 
   /**
    * @param counts receives the outcome of each key
@@ -81,7 +82,7 @@ final class Mirror {
     Round.Result result;
     boolean hasFailed = false;
     try {
-      result = new Round(link, plan, counts).run();
+      result = new Round(link, plan, known, counts).run();
     } catch (StoppedException e) {
       hasFailed = true;
       result = new Round.Result(false, true, false, false, Optional.of(e));
@@ -123,13 +124,16 @@ final class Mirror {
     result.obstacle().ifPresent(this::show);
     if (result.hasBacklog() && !result.isComplete())
       console.errorLine("Copying: " + counts.text() + " so far.");
-    if (result.isComplete() && !isShownCurrent)
-      console.errorLine(
-          link.folder().conflicts().count() == 0
-              ? "The target is current."
-              : "The target is current, except for its conflicts.");
+    Optional<String> verdict = result.isComplete() ? Optional.of(verdict()) : Optional.empty();
+    if (!verdict.equals(shownVerdict)) verdict.ifPresent(console::errorLine);
     if (result.isComplete()) shownNanos = OptionalLong.empty();
-    isShownCurrent = result.isComplete();
+    shownVerdict = verdict;
+  }
+
+  private String verdict() {
+    return link.folder().conflicts().count() == 0
+        ? "The target is current."
+        : "The target is current, except for its conflicts.";
   }
 
   /** A lasting obstacle appears once a minute. Its text changes with the member that reports it. */

@@ -183,7 +183,8 @@ public final class MirrorCommand {
       error.ifPresent(it -> tree.put("error", it));
       link.console().document(tree);
     } else link.console().line(counts.text() + ".");
-    error.ifPresent(link.console()::errorLine);
+    if (error.isPresent() || !parsed.has(Program.JSON))
+      link.console().errorLine(error.orElse("The target has everything from before the start."));
     return NodeResponse.printed(error.isEmpty() ? Exit.DONE : Exit.REFUSED);
   }
 }

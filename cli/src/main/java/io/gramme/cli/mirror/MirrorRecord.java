@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  * @param folder the id of the state directory that may continue it
  * @param round the run number of its last round
  * @param source the addresses of the source, for operators
- * @param completeMillis the target's clock at the start of the last complete round; 0 before it
+ * @param completeMillis the target has every write before this time of its own clock; 0 during the
+ *     first copy
  */
 record MirrorRecord(
     String writerId,

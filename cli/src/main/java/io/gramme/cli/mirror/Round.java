@@ -5,6 +5,7 @@ import io.gramme.cli.importing.FollowingCopy;
 import io.gramme.cli.importing.Outcome;
 import io.gramme.cli.mirror.Progress.Place;
 import io.gramme.cli.mirror.Progress.Unlisted;
+import io.gramme.cli.records.OrderedWork;
 import io.gramme.cli.records.RecordSender;
 import io.gramme.cli.records.RingProperties;
 import io.gramme.cli.session.NodeResponse.Exit;
@@ -32,7 +33,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * </pre>
  *
  * <p>The feeds follow the survey and precede each write, so a wiped source changes no property. No
- * request is repeated. A bucket whose copy fails keeps its place, and the others continue.
+ * request is repeated. A bucket whose copy fails keeps its place, and the others continue. A round
+ * without a survey only lists the buckets, beside its other work, and leaves a new one to the next.
  */
 final class Round {
 
@@ -47,7 +49,7 @@ final class Round {
 
   /**
    * @param isComplete whether the target has everything from before the round, except conflicts
-   * @param needsSurvey whether its survey has missed something
+   * @param needsSurvey whether its survey has missed something, or it has found a new bucket
    * @param hasBacklog whether it has advanced in a list, or in a long feed
    * @param hasFailedCopy whether a request for records has failed
    * @param obstacle why it is not complete; empty if it only had no room for all names
@@ -61,6 +63,7 @@ final class Round {
 
   private final Link link;
   private final Plan plan;
+  private final KnownBuckets known;
   private final Counts counts;
   private final NameBudget budget;
   private final Failures failures = new Failures();
@@ -71,9 +74,10 @@ final class Round {
   /**
    * @param counts receives the outcome of each key
    */
-  Round(Link link, Plan plan, Counts counts) {
+  Round(Link link, Plan plan, KnownBuckets known, Counts counts) {
     this.link = link;
     this.plan = plan;
+    this.known = known;
     this.counts = counts;
     this.budget = new NameBudget(plan.maxNames());
     this.places = new HashMap<>(link.folder().progress().places());
@@ -87,21 +91,48 @@ final class Round {
     link.folder().beginRunAfter(link.folder().writer());
     RecordSender sender = link.newSender();
     MirrorKeys atStart = checkTarget();
-    Optional<Survey> survey = plan.surveys() ? Optional.of(survey()) : Optional.empty();
+    long startMillis = atStart.page().nowMillis();
+    FollowingCopy run = link.run(sender, atStart);
+    if (plan.surveys()) {
+      Survey survey = survey();
+      copyChanges(run, Optional.of(survey));
+      if (!needsSurvey) known.follow(survey, places.keySet(), startMillis);
+    } else {
+      try (var list = new OrderedWork<Optional<Survey>>(it -> confirm(it, startMillis))) {
+        if (known.needsList()) list.submit(this::listBuckets);
+        copyChanges(run, Optional.empty());
+        list.finish();
+      }
+    }
+    Result result = result();
+    long completeMillis =
+        result.isComplete() ? known.untilMillis() : link.ownRecord(atStart).completeMillis();
+    store(run, link.record(completeMillis));
+    return result;
+  }
+
+  private Optional<Survey> listBuckets() {
+    try {
+      return Optional.of(known.list(link).whole());
+    } catch (StoppedException e) {
+      failures.add(e);
+      return Optional.empty();
+    }
+  }
+
+  private void confirm(Optional<Survey> list, long startMillis) {
+    list.ifPresent(it -> needsSurvey = !known.confirm(it, places.keySet(), startMillis));
+  }
+
+  private void copyChanges(FollowingCopy run, Optional<Survey> survey) {
     if (plan.checksMembers()) failures.attempt(this::checkMembers);
     readFeeds();
     survey.ifPresent(this::follow);
     for (BucketRound each : buckets)
       if (each.isRead()) failures.attempt(() -> each.readLists(budget));
-    FollowingCopy run = link.run(sender, atStart);
     copy(run);
     buckets.forEach(each -> places.put(each.bucket(), each.place()));
     survey.ifPresent(this::dropEmptyBuckets);
-    Result result = result();
-    long completeMillis =
-        result.isComplete() ? atStart.page().nowMillis() : link.ownRecord(atStart).completeMillis();
-    store(run, link.record(completeMillis));
-    return result;
   }
 
   private MirrorKeys checkTarget() {
@@ -115,7 +146,7 @@ final class Round {
   private Survey survey() {
     link.source().findMembers();
     link.target().findMembers();
-    Survey survey = Survey.of(link.source(), link.selection());
+    Survey survey = known.list(link);
     survey.failure().ifPresent(failures::add);
     needsSurvey =
         survey.failure().isPresent()
@@ -203,7 +234,7 @@ final class Round {
     }
   }
 
-  /** A bucket without keys at both ends needs no feed. A later survey finds its next key. */
+  /** A bucket without keys at both ends needs no feed. A later list finds its next key. */
   private void dropEmptyBuckets(Survey survey) {
     if (survey.failure().isPresent()) return;
     Set<Bucket> present = survey.buckets();
