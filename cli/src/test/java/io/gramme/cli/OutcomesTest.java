@@ -72,11 +72,12 @@ class OutcomesTest {
   @ParameterizedTest
   @MethodSource("commands")
   void returnsTwoWhenNodeAddressIsInvalid(String command) throws IOException {
-    String withoutNode = command.replaceFirst("--node \\S+ ", "");
+    String option = command.startsWith("mirror") ? "--into" : "--node";
+    String withoutNode = command.replaceFirst(option + " \\S+ ?", "");
     assertOutcome(
-        "--node nowhere " + withoutNode,
+        option.equals("--node") ? "--node nowhere " + withoutNode : withoutNode + "--into nowhere",
         2,
-        "--node is host:port, as 10.0.0.7:8098 or [::1]:8098, not nowhere");
+        option + " is host:port, as 10.0.0.7:8098 or [::1]:8098, not nowhere");
     assertThat(runner.nodes.requests()).isEmpty();
   }
 
