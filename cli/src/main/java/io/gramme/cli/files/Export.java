@@ -83,8 +83,11 @@ final class Export {
     if (keys + leftOut > before || !source.hasNamedBuckets()) return;
     console.endProgress();
     console.errorLine(
-        "Warning: the bucket %s of the type %s has no keys."
-            .formatted(new Excerpt(bucket.name().text()), bucket.type()));
+        "Warning: the bucket %s of the type %s has no keys.%s"
+            .formatted(
+                new Excerpt(bucket.name().text()),
+                bucket.type(),
+                bucket.type().equals(Bucket.DEFAULT_TYPE) ? " For another type, add --type." : ""));
   }
 
   private void addKeys(Bucket bucket, Optional<Blob> after, KeyCount total) {
