@@ -56,6 +56,9 @@ public record MemoryBudget(
   /** Without {@code gramme.memory}, the cache takes this part of a large machine. */
   private static final int CACHE_PART = 8;
 
+  /** Single entries take this part of the cache. */
+  private static final int ENTRIES_PART = 4;
+
   private static final long MIN_CACHE_BYTES = 8 * MEBIBYTE;
   private static final long GOOD_CACHE_BYTES = 256 * MEBIBYTE;
 
@@ -132,19 +135,26 @@ public record MemoryBudget(
 
   /** The division of the memory in this process. */
   public MemoryPlan plan() {
-    return plan(Runtime.getRuntime().maxMemory());
+    return plan(Runtime.getRuntime().maxMemory(), ProcessLimits.directBytes());
   }
 
   /** The division of the memory around a heap. */
   public MemoryPlan plan(long heapBytes) {
+    return plan(heapBytes, heapBytes);
+  }
+
+  /** The same with the JVM's limit for direct buffers, which is the heap by default. */
+  MemoryPlan plan(long heapBytes, long directBytes) {
     long jvm = jvmBytes(heapBytes);
     long room = usableBytes() - heapBytes - jvm;
     long writeBuffer = writeBufferBytes.orElseGet(() -> writeBufferWithin(room));
     long cache = cacheBytes.orElseGet(() -> cacheWithin(room - 2 * writeBuffer));
+    long entries = entriesWithin(cache, directBytes);
     return new MemoryPlan(
         this,
         heapBytes,
-        new StorageSettings.Memory(cache, (int) writeBuffer, openFiles(), backgroundThreads()),
+        new StorageSettings.Memory(
+            cache, (int) writeBuffer, openFiles(), backgroundThreads(), entries),
         heapBytes + jvm + engineBytes(cache, writeBuffer));
   }
 
@@ -157,8 +167,17 @@ public record MemoryBudget(
     return JVM_BYTES
         + heapBytes / COLLECTOR_PART
         + limits.cores() * CORE_BYTES
-        + Math.min(limits.cores() + 1, MAX_FRAMES) * frameBytes
+        + framesBytes()
         + backgroundThreads() * THREAD_BYTES;
+  }
+
+  private long framesBytes() {
+    return Math.min(limits.cores() + 1, MAX_FRAMES) * frameBytes;
+  }
+
+  /** Sockets need direct buffers too, and keep half of those that the transport leaves. */
+  private long entriesWithin(long cache, long directBytes) {
+    return wholeMebibytes(within(0, (directBytes - framesBytes()) / 2, cache / ENTRIES_PART));
   }
 
   private static long engineBytes(long cache, long writeBuffer) {

@@ -1,5 +1,6 @@
 package io.gramme.config;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
@@ -33,5 +34,13 @@ public record ProcessLimits(long memoryBytes, int cores, long openFiles) {
         system instanceof UnixOperatingSystemMXBean unix && unix.getMaxFileDescriptorCount() > 0
             ? unix.getMaxFileDescriptorCount()
             : USUAL_FILES);
+  }
+
+  /** The JVM's limit for all direct buffers of this process. */
+  static long directBytes() {
+    HotSpotDiagnosticMXBean jvm =
+        ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+    long stated = Long.parseLong(jvm.getVMOption("MaxDirectMemorySize").getValue());
+    return stated > 0 ? stated : Runtime.getRuntime().maxMemory();
   }
 }

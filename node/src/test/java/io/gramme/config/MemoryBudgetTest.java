@@ -48,6 +48,18 @@ class MemoryBudgetTest {
   }
 
   @Test
+  void keepsEntriesInAQuarterOfTheCache() {
+    assertThat(budget(HOST, "").plan(8 * GIB).engine().entryCacheBytes()).isEqualTo(2 * GIB);
+  }
+
+  @Test
+  void leavesDirectBuffersToTheTransportAndTheSockets() {
+    MemoryBudget budget = budget(HOST, "");
+    assertThat(budget.plan(GIB, 127 * MIB).engine().entryCacheBytes()).isEqualTo(50 * MIB);
+    assertThat(budget.plan(GIB, 16 * MIB).engine().entryCacheBytes()).isZero();
+  }
+
+  @Test
   void leavesRoomForThePageCacheWithoutTheSetting() {
     assertThat(budget(HOST, "").plan(4 * GIB).engine().cacheBytes()).isEqualTo(8 * GIB);
     for (int cores : new int[] {1, 4, 64})

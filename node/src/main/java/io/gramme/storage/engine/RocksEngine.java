@@ -20,7 +20,8 @@ import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 
 /**
- * An engine on RocksDB. Its tables have Bloom filters, so absent keys cause no disk reads.
+ * An engine on RocksDB. Its tables have Bloom filters, so absent keys cause no disk reads. An
+ * {@link EntryCache} answers repeated reads.
  *
  * <p>Native code crashes the process if a database is used after it closes, or an iterator after
  * its database. Every call therefore takes the read lock, and {@link #close} takes the write lock.
@@ -42,6 +43,7 @@ public final class RocksEngine implements Engine {
   /** A compaction on request ignores a pause of the background work, so it needs this lock. */
   private final ReentrantLock files = new ReentrantLock(true);
 
+  private final EntryCache recent;
   private final RocksCompaction compaction;
   private final RocksFilters filters;
   private final TrickleSync trickle;
@@ -52,8 +54,9 @@ public final class RocksEngine implements Engine {
     this.directory = directory;
     this.options = options;
     this.database = database;
+    this.recent = new EntryCache(options.memory().entryCacheBytes());
     this.compaction = new RocksCompaction(database, options.opening());
-    this.filters = new RocksFilters(database, options.cacheBytes());
+    this.filters = new RocksFilters(database, options.memory().cacheBytes());
     this.trickle =
         new TrickleSync(this::activity, TrickleSync.diskOf(directory.resolve("CURRENT")));
   }
@@ -106,11 +109,17 @@ public final class RocksEngine implements Engine {
     lock.readLock().lock();
     try {
       requireOpen();
+      return recent.get(key, this::getStored);
+    } finally {
+      lock.readLock().unlock();
+    }
+  }
+
+  private Optional<byte[]> getStored(byte[] key) {
+    try {
       return Optional.ofNullable(database.get(options.reading(), key));
     } catch (RocksDBException e) {
       throw readFailure(key, e);
-    } finally {
-      lock.readLock().unlock();
     }
   }
 
@@ -119,13 +128,17 @@ public final class RocksEngine implements Engine {
     lock.readLock().lock();
     try {
       requireOpen();
-      try (WriteBatch batch = RocksBatch.of(changes)) {
-        database.write(options.writing(sync), batch);
-      }
-    } catch (RocksDBException e) {
-      throw failure("writing to " + directory, e);
+      recent.write(changes, () -> store(changes, sync));
     } finally {
       lock.readLock().unlock();
+    }
+  }
+
+  private void store(List<EntryChange> changes, boolean sync) {
+    try (WriteBatch batch = RocksBatch.of(changes)) {
+      database.write(options.writing(sync), batch);
+    } catch (RocksDBException e) {
+      throw failure("writing to " + directory, e);
     }
   }
 
@@ -299,6 +312,7 @@ public final class RocksEngine implements Engine {
     try {
       if (closed) return;
       closed = true;
+      recent.clear();
       try {
         database.closeE();
       } finally {

@@ -44,7 +44,7 @@ public final class RocksOptions implements AutoCloseable {
   private static final long INFO_LOG_BYTES = 1 << 20;
   private static final int INFO_LOGS = 2;
 
-  private final long cacheBytes;
+  private final StorageSettings.Memory memory;
   private final Cache cache;
   private final Filter filter = new BloomFilter(FILTER_BITS_PER_KEY);
   private final Options options = new Options();
@@ -53,8 +53,8 @@ public final class RocksOptions implements AutoCloseable {
   private final WriteOptions syncing = new WriteOptions().setSync(true);
 
   public RocksOptions(StorageSettings.Memory memory) {
-    this.cacheBytes = memory.cacheBytes();
-    this.cache = new HyperClockCache(memory.cacheBytes(), ANY_ENTRY_SIZE, ANY_SHARDS, false);
+    this.memory = memory;
+    this.cache = new HyperClockCache(memory.blockCacheBytes(), ANY_ENTRY_SIZE, ANY_SHARDS, false);
     options.setCreateIfMissing(true).setTableFormatConfig(tables());
     bufferWrites(memory.writeBufferBytes());
     shapeLevels(memory.writeBufferBytes());
@@ -154,8 +154,8 @@ public final class RocksOptions implements AutoCloseable {
         .setPinL0FilterAndIndexBlocksInCache(true);
   }
 
-  long cacheBytes() {
-    return cacheBytes;
+  StorageSettings.Memory memory() {
+    return memory;
   }
 
   Options opening() {

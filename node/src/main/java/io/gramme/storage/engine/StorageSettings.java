@@ -15,14 +15,20 @@ public record StorageSettings(
   /**
    * The memory of the engine outside the heap, and the files and threads that also take memory.
    *
-   * @param cacheBytes the size of the cache for blocks, indexes and filters
+   * @param cacheBytes the size of the cache for blocks, indexes, filters and entries
    * @param writeBufferBytes the size of the writes in memory and log after which the engine writes
    *     a table. Two such buffers can exist at a time.
    * @param openFiles the maximum number of files that the engine keeps open
    * @param backgroundThreads the maximum number of threads that write and compact tables
+   * @param entryCacheBytes the part of the cache in which RocksDB keeps single entries, in direct
+   *     buffers of the JVM; less than 1 MiB keeps none
    */
   public record Memory(
-      long cacheBytes, int writeBufferBytes, int openFiles, int backgroundThreads) {
+      long cacheBytes,
+      int writeBufferBytes,
+      int openFiles,
+      int backgroundThreads,
+      long entryCacheBytes) {
 
     private static final int FEW_FILES = 128;
 
@@ -34,11 +40,22 @@ public record StorageSettings(
       positive("writeBufferBytes", writeBufferBytes);
       positive("openFiles", openFiles);
       positive("backgroundThreads", backgroundThreads);
+      if (entryCacheBytes < 0 || entryCacheBytes >= cacheBytes)
+        throw new IllegalArgumentException("entryCacheBytes is " + entryCacheBytes);
+    }
+
+    /** Memory whose cache has only blocks. */
+    public Memory(long cacheBytes, int writeBufferBytes, int openFiles, int backgroundThreads) {
+      this(cacheBytes, writeBufferBytes, openFiles, backgroundThreads, 0);
     }
 
     /** The memory of a small database, which needs few files and threads. */
     public Memory(long cacheBytes, int writeBufferBytes) {
       this(cacheBytes, writeBufferBytes, FEW_FILES, FEW_THREADS);
+    }
+
+    long blockCacheBytes() {
+      return cacheBytes - entryCacheBytes;
     }
   }
 
@@ -95,7 +112,7 @@ public record StorageSettings(
   public static final StorageSettings DEFAULTS =
       new StorageSettings(
           EngineChoice.AUTO,
-          new Memory(64L * MEBIBYTE, 64 * MEBIBYTE, 512, 2),
+          new Memory(64L * MEBIBYTE, 64 * MEBIBYTE, 512, 2, 16L * MEBIBYTE),
           new Batching(10, 1_000, 4 * MEBIBYTE),
           new Queue(10_000, 64L * MEBIBYTE),
           new Safeguards(256L * MEBIBYTE, 100, 30_000));

@@ -41,6 +41,8 @@ public abstract class EngineContract {
           if (each < 0) model.remove(key(-each));
           else model.put(key(each), Blob.wrap(new byte[] {(byte) batch.size()}));
         }
+        for (int i = 0; i < 20; i++)
+          assertThat(engine.get(key(i).bytes()).isPresent()).isEqualTo(model.containsKey(key(i)));
       }
       for (int i = 0; i < 20; i++) {
         Optional<Blob> expected = Optional.ofNullable(model.get(key(i)));

@@ -6,6 +6,8 @@ class RocksEngineTest extends EngineContract {
 
   @Override
   Engine open(Path directory) {
-    return RocksEngine.open(directory, SMALL);
+    int bufferBytes = SMALL.memory().writeBufferBytes();
+    return RocksEngine.open(
+        directory, SMALL.with(new StorageSettings.Memory(2 << 20, bufferBytes, 128, 2, 1 << 20)));
   }
 }

@@ -28,7 +28,7 @@ class RocksFiltersTest {
     RocksDB.loadLibrary();
     try (RocksOptions options = new RocksOptions(SMALL);
         RocksDB database = RocksDB.open(options.opening(), folder.toString())) {
-      RocksFilters filters = new RocksFilters(database, options.cacheBytes());
+      RocksFilters filters = new RocksFilters(database, SMALL.cacheBytes());
       filters.adapt();
       for (int i = 0; i < 120_000; i++) database.put(Ints.toByteArray(i), new byte[1]);
       TableProperties whole = rewritten(database);
@@ -77,7 +77,7 @@ class RocksFiltersTest {
       for (var table : database.getLiveFilesMetaData())
         Files.write(Path.of(table.path(), table.fileName()), new byte[(int) table.size()]);
       assertThatThrownBy(database::getPropertiesOfAllTables).isInstanceOf(RocksDBException.class);
-      new RocksFilters(database, options.cacheBytes()).adapt();
+      new RocksFilters(database, SMALL.cacheBytes()).adapt();
     }
   }
 
