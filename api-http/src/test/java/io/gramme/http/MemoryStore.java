@@ -51,6 +51,7 @@ final class MemoryStore implements KeyValue {
   private final Map<Key, Refusal> refused = new ConcurrentHashMap<>();
   private final Map<Key, CompletableFuture<ReadOutcome>> delayed = new ConcurrentHashMap<>();
   private final Set<Key> asked = ConcurrentHashMap.newKeySet();
+  private final Set<Key> hiddenFromQuorum = ConcurrentHashMap.newKeySet();
   private final HybridClock clock = new HybridClock(this::wallMillis, 1000);
   private volatile long ahead;
   private final Random actors = new Random(42);
@@ -61,6 +62,11 @@ final class MemoryStore implements KeyValue {
 
   void refuse(Key key, Refusal why) {
     refused.put(key, why);
+  }
+
+  /** Only a read that asks all replicas finds {@code key}. */
+  void hideFromQuorum(Key key) {
+    hiddenFromQuorum.add(key);
   }
 
   /** Delays reads of {@code key} until the returned stage completes. */
@@ -91,6 +97,8 @@ final class MemoryStore implements KeyValue {
   public CompletionStage<ReadOutcome> get(Key key, ReadOptions options) {
     if (key.name().text().equals("bug")) throw new IllegalStateException("a planted bug");
     asked.add(key);
+    if (options.isOfBatch() && hiddenFromQuorum.contains(key))
+      return CompletableFuture.completedFuture(new ReadOutcome.NotFound());
     CompletableFuture<ReadOutcome> outcome = delayed.get(key);
     return outcome != null ? outcome : CompletableFuture.completedFuture(read(key));
   }

@@ -60,6 +60,15 @@ class ValuePageTest {
   }
 
   @Test
+  void asksAllReplicasIfAQuorumLacksTheTerm() {
+    put("partial", "ann", "Oslo");
+    server.store.hideFromQuorum(Key.of("partial", "ann"));
+    findInTurns("partial", page(true, "ann"));
+
+    assertThat(query("partial", "").body()).contains("\"ann\"");
+  }
+
+  @Test
   void failsIfOneKeyIsUnreadable() {
     put("down", "ann", "Oslo");
     put("down", "bob", "Oslo");

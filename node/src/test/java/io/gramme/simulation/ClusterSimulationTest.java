@@ -47,6 +47,7 @@ class ClusterSimulationTest {
           Map.entry(PlantedFault.QUERY_DROPS_DISPUTED_ENTRIES, 16),
           Map.entry(PlantedFault.UNVERIFIED_REPLICA_ANSWERS_QUERIES, 39),
           Map.entry(PlantedFault.TRUST_ENTRIES_AFTER_EARLIER_VERSION, 5),
+          Map.entry(PlantedFault.BATCH_COUNTS_UNASKED_REPLICA, 12),
           Map.entry(PlantedFault.TOKEN_NAMES_NO_FALLBACK, 42),
           Map.entry(PlantedFault.TOKEN_NEVER_AGES, 2),
           Map.entry(PlantedFault.NO_COMPARISON, 5),

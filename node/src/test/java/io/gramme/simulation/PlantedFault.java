@@ -66,6 +66,8 @@ public enum PlantedFault {
   UNBUILT_INDEX_ANSWERS,
   /** A write during the build of a declared index adds no entries of its fields. */
   WRITE_MISSES_DECLARATION,
+  /** The read of a batch counts a replica that it has not asked as one that agrees. */
+  BATCH_COUNTS_UNASKED_REPLICA,
   /** A read responds after R answers, whatever its token. */
   READ_IGNORES_TOKEN,
   /** The token of a write omits the client's earlier writes. */

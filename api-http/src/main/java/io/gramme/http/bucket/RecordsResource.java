@@ -45,12 +45,13 @@ public final class RecordsResource {
     this.windows = windows;
     this.options =
         new ReadOptions(
-            Quorum.QUORUM,
-            Quorum.QUORUM,
-            Quorum.of(0),
-            ReadOptions.Flag.FALSE,
-            ReadOptions.Flag.TRUE,
-            limits.defaultTimeout());
+                Quorum.QUORUM,
+                Quorum.QUORUM,
+                Quorum.of(0),
+                ReadOptions.Flag.FALSE,
+                ReadOptions.Flag.TRUE,
+                limits.defaultTimeout())
+            .ofBatch();
   }
 
   /** {@code GET .../records?names=BASE64URL}: a {@link RecordPage}. */

@@ -40,6 +40,11 @@ public record Request(
     this(method, target, headers, body, client, Map.of());
   }
 
+  /** Whether the request stands for one write of a batch. */
+  public boolean isPartOfBatch() {
+    return !fieldNames.isEmpty();
+  }
+
   /** The name under which the client has sent a header, for an error text. */
   public String nameOf(String header) {
     return fieldNames.getOrDefault(header, header);

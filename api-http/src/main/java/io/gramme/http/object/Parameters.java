@@ -74,14 +74,16 @@ public final class Parameters {
 
   /** The options of a read. */
   public ReadOptions reading() {
-    return new ReadOptions(
-        readQuorum(),
-        quorum("pr"),
-        quorum("node_confirms"),
-        flag("basic_quorum"),
-        flag("notfound_ok"),
-        timeout(),
-        trace);
+    ReadOptions options =
+        new ReadOptions(
+            readQuorum(),
+            quorum("pr"),
+            quorum("node_confirms"),
+            flag("basic_quorum"),
+            flag("notfound_ok"),
+            timeout(),
+            trace);
+    return request.isPartOfBatch() ? options.ofBatch() : options;
   }
 
   /** The parameter {@code r}. */
@@ -107,7 +109,7 @@ public final class Parameters {
   public ReadOptions ofBatch(boolean isConsistent) {
     if (isConsistent) writingByVote();
     else deleting();
-    return isConsistent ? readingByVote() : reading();
+    return isConsistent ? readingByVote() : reading().ofBatch();
   }
 
   /** The options of a read in a consistent type, which ignores quorums. */
@@ -134,15 +136,7 @@ public final class Parameters {
 
   /** The options of the read that precedes a delete. The default of {@code r} is {@code rw}. */
   ReadOptions readingToDelete() {
-    ReadOptions options = reading();
-    return new ReadOptions(
-        options.r().or(positive("rw")),
-        options.pr(),
-        options.nodeConfirms(),
-        options.basicQuorum(),
-        options.notfoundOk(),
-        options.timeout(),
-        options.trace());
+    return reading().orQuorum(positive("rw"));
   }
 
   /** The options of a delete. The default of {@code w} is {@code rw}. */

@@ -87,9 +87,24 @@ record ValuePage(
         first -> checked(first, mayContinue || first.size() < entries.size()));
   }
 
+  /**
+   * If a quorum lacks the term, the replica that has it must be asked too, or no read repairs them.
+   */
   private CompletionStage<Result> read(TermEntry entry, Duration timeout) {
+    long startNanos = System.nanoTime();
+    return read(entry, reading.within(timeout).ofBatch())
+        .thenCompose(
+            first -> {
+              Duration left = timeout.minusNanos(System.nanoTime() - startNanos);
+              return first.isOmitted() && !first.isLast() && left.toMillis() > 0
+                  ? read(entry, reading.within(left))
+                  : CompletableFuture.completedStage(first);
+            });
+  }
+
+  private CompletionStage<Result> read(TermEntry entry, ReadOptions options) {
     return store
-        .get(new Key(form.query().query().bucket(), entry.key()), reading.within(timeout))
+        .get(new Key(form.query().query().bucket(), entry.key()), options)
         .thenApply(read -> result(entry, read));
   }
 

@@ -9,6 +9,7 @@ import io.gramme.replica.hints.HintProtocol;
 import io.gramme.replica.vnode.VnodeProtocol;
 import io.gramme.replica.vnode.VnodeProtocol.Reason;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -28,10 +29,14 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
   private final ReadMemory memory;
   private final RequestWaits waits;
   private final Optional<ReplicaTimes> times;
+  private final long begunNanos;
 
   private ReadRound round;
   private boolean isAnswered;
   private boolean hasTimedOut;
+
+  /** Whether the timer runs for the quorum of a batch, and the replica timeout follows it. */
+  private boolean timesQuorum;
 
   /** Whether too many answered requests wait for late replicas, so that this one must end. */
   private boolean isOverLimit;
@@ -49,7 +54,9 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
     this.transport = router.transport();
     this.memory = new ReadMemory(request.permit(), router.settings().rules().objectBytesLimit());
     this.waits = new RequestWaits(router.self(), request.startNanos());
-    this.times = ReplicaTimes.of(request.number(), plan.primaries());
+    this.times =
+        plan.isOfBatch() ? Optional.empty() : ReplicaTimes.of(request.number(), plan.primaries());
+    this.begunNanos = plan.isOfBatch() ? host.nanoTime() : 0;
     this.explanation =
         request.trace().isOn()
             ? Optional.of(new ReadExplanation(request.trace(), router.self(), plan))
@@ -62,12 +69,23 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
    */
   @Override
   public void begin() {
-    host.startTimer(TIMER, new RequestEvent.TimeoutPassed(), request.timeouts().replicaTimeout());
+    List<NodeId> quorum = plan.isOfBatch() ? fastestQuorum() : List.of();
+    timesQuorum = !quorum.isEmpty();
+    RequestTimeouts timeouts = request.timeouts();
+    timeOutAfter(timesQuorum ? timeouts.quorumTimeout() : timeouts.replicaTimeout());
     explanation.ifPresent(ReadExplanation::begin);
-    apply(
-        memory.hasRoom()
-            ? ReadRound.begin(plan, router.reach(), router.self())
-            : ReadRound.beginWithDigests(plan, router.reach()));
+    if (timesQuorum) apply(AskingQuorum.begin(plan, router.reach(), quorum, memory.hasRoom()));
+    else if (memory.hasRoom()) apply(ReadRound.begin(plan, router.reach(), router.self()));
+    else apply(ReadRound.beginWithDigests(plan, router.reach()));
+  }
+
+  private List<NodeId> fastestQuorum() {
+    List<NodeId> candidates = router.speeds().fastest(plan.primaries(), begunNanos);
+    return AskingQuorum.select(plan, router.reach(), candidates);
+  }
+
+  private void timeOutAfter(Duration time) {
+    host.startTimer(TIMER, new RequestEvent.TimeoutPassed(), time);
   }
 
   @Override
@@ -75,7 +93,7 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
     waits.awaited(reply.from());
     if (explanation.isPresent()) explanation.get().replied(reply);
     if (reply instanceof VnodeProtocol.KeyRead || reply instanceof VnodeProtocol.DigestRead)
-      times.ifPresent(it -> it.responded(reply.from()));
+      responded(reply.from());
     if (reply instanceof VnodeProtocol.KeyRead read) {
       apply(
           memory.onValue(read.from(), read.siblings().memoryBytes())
@@ -90,6 +108,11 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
           reply instanceof VnodeProtocol.Refused refused && refused.why() == Reason.RING_CHANGED;
       apply(ringChanged ? round.onRingChanged(reply.from()) : round.onFailure(reply.from()));
     }
+  }
+
+  private void responded(NodeId node) {
+    times.ifPresent(it -> it.responded(node));
+    if (round instanceof AskingQuorum) router.speeds().responded(node, begunNanos, host.nanoTime());
   }
 
   private Step<ReadRound, ReadEffect> onMemoryLimit(NodeId node) {
@@ -114,11 +137,24 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
   }
 
   /**
-   * Starts the timer for the deadline. One timer is sufficient: the replica timeout always ends
-   * first.
+   * Starts the next timer. One at a time is sufficient: the timeout of a quorum, the replica
+   * timeout and the deadline always end in this order.
    */
   @Override
   public void onTimeoutPassed() {
+    if (timesQuorum) onQuorumTimeout();
+    else onReplicaTimeout();
+  }
+
+  private void onQuorumTimeout() {
+    timesQuorum = false;
+    timeOutAfter(request.timeouts().replicaTimeout().minus(request.timeouts().quorumTimeout()));
+    if (!(round instanceof AskingQuorum asking)) return;
+    for (NodeId node : asking.silent()) router.speeds().wasLate(node, host.nanoTime());
+    apply(asking.onLate());
+  }
+
+  private void onReplicaTimeout() {
     hasTimedOut = true;
     if (!isAnswered) waits.endFirstStep(silentNode());
     if (!isAnswered) request.trace().note("waited", router.self(), ExplanationText.TIMEOUT_PASSED);

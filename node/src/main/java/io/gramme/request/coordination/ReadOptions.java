@@ -17,6 +17,9 @@ import java.util.Optional;
  * @param timeout time until the client receives a refusal
  * @param trace receives the events of the read; {@link Trace#NONE} for no explanation
  * @param after versions that the result must reflect
+ * @param isOfBatch whether the read is one of many, so that its cost matters more than its latency.
+ *     It then compares and repairs the replicas beyond its quorum only if those of the quorum
+ *     differ
  */
 public record ReadOptions(
     Quorum r,
@@ -26,7 +29,8 @@ public record ReadOptions(
     Flag notfoundOk,
     Duration timeout,
     Trace trace,
-    Token after) {
+    Token after,
+    boolean isOfBatch) {
 
   /** Options without a token. */
   public ReadOptions(
@@ -37,7 +41,7 @@ public record ReadOptions(
       Flag notfoundOk,
       Duration timeout,
       Trace trace) {
-    this(r, pr, nodeConfirms, basicQuorum, notfoundOk, timeout, trace, Token.NONE);
+    this(r, pr, nodeConfirms, basicQuorum, notfoundOk, timeout, trace, Token.NONE, false);
   }
 
   /** Options without an explanation. */
@@ -77,7 +81,20 @@ public record ReadOptions(
   public ReadOptions satisfying(Token token) {
     return token.equals(after)
         ? this
-        : new ReadOptions(r, pr, nodeConfirms, basicQuorum, notfoundOk, timeout, trace, token);
+        : new ReadOptions(
+            r, pr, nodeConfirms, basicQuorum, notfoundOk, timeout, trace, token, isOfBatch);
+  }
+
+  /** The same options for one of many reads. */
+  public ReadOptions ofBatch() {
+    return new ReadOptions(
+        r, pr, nodeConfirms, basicQuorum, notfoundOk, timeout, trace, after, true);
+  }
+
+  /** The same options with this R, unless they have one. */
+  public ReadOptions orQuorum(Quorum other) {
+    return new ReadOptions(
+        r.or(other), pr, nodeConfirms, basicQuorum, notfoundOk, timeout, trace, after, isOfBatch);
   }
 
   /** Options that leave everything to the bucket. */
@@ -88,6 +105,7 @@ public record ReadOptions(
 
   /** The same options with another timeout. */
   public ReadOptions within(Duration other) {
-    return new ReadOptions(r, pr, nodeConfirms, basicQuorum, notfoundOk, other, trace);
+    return new ReadOptions(
+        r, pr, nodeConfirms, basicQuorum, notfoundOk, other, trace, after, isOfBatch);
   }
 }

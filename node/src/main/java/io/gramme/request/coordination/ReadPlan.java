@@ -25,6 +25,7 @@ import java.util.Set;
  * @param waitsForAll whether "not found" waits for all primaries, up to the replica timeout,
  *     because some may not store the key yet. With a token, whether that timeout is still to come
  * @param awaited what the result must satisfy
+ * @param isOfBatch whether the read may ask only a quorum at first, see {@link AskingQuorum}
  */
 public record ReadPlan(
     Key key,
@@ -36,7 +37,8 @@ public record ReadPlan(
     boolean notfoundOk,
     boolean basicQuorum,
     boolean waitsForAll,
-    AwaitedToken awaited) {
+    AwaitedToken awaited,
+    boolean isOfBatch) {
 
   public ReadPlan {
     fallbacks = List.copyOf(fallbacks);
@@ -63,7 +65,8 @@ public record ReadPlan(
         notfoundOk,
         basicQuorum,
         false,
-        AwaitedToken.NONE);
+        AwaitedToken.NONE,
+        false);
   }
 
   /** A plan for a partition that does not move, without a ring stamp. */
@@ -118,11 +121,13 @@ public record ReadPlan(
         notfoundOk,
         basicQuorum,
         waitsForAll,
-        awaited);
+        awaited,
+        isOfBatch);
   }
 
   /** The plan with another value of {@code waitsForAll}. */
   public ReadPlan waitingForAll(boolean selection) {
+    if (selection == waitsForAll) return this;
     return new ReadPlan(
         key,
         partition,
@@ -133,7 +138,8 @@ public record ReadPlan(
         notfoundOk,
         basicQuorum,
         selection,
-        awaited);
+        awaited,
+        isOfBatch);
   }
 
   /** The plan of a read whose result must satisfy a token. Call it before {@link #within}. */
@@ -164,6 +170,7 @@ public record ReadPlan(
         notfoundOk,
         basicQuorum,
         waitsForAll,
-        other);
+        other,
+        isOfBatch);
   }
 }

@@ -26,10 +26,14 @@ import java.util.function.BiFunction;
  * primary that knows a later ring than the plan.
  *
  * <p>With a token, the round stays in {@code Gathering} until its {@link TokenSearch} is over.
- * {@link AskingHolders} may precede that state.
+ * {@link AskingHolders} may precede that state. The read of a batch begins in {@link AskingQuorum}.
  */
 public sealed interface ReadRound
-    permits AskingHolders, ReadRound.Gathering, ReadRound.Repairing, ReadRound.Finished {
+    permits AskingHolders,
+        AskingQuorum,
+        ReadRound.Gathering,
+        ReadRound.Repairing,
+        ReadRound.Finished {
 
   /**
    * A replica returned its versions, or a fallback its hints.

@@ -12,13 +12,25 @@ import org.apache.pekko.actor.typed.ActorRef;
  *
  * @param reach nodes that a request may ask, including this one
  * @param budget limits unacknowledged bytes per peer
+ * @param speeds selects the replicas for the reads of batches
  */
 record ReplicaRouter(
     CoordinationSettings settings,
     Reach reach,
     Transport transport,
     PeerByteBudget budget,
-    NodeStats stats) {
+    NodeStats stats,
+    ReplicaSpeeds speeds) {
+
+  /** A router that has measured no node yet. */
+  ReplicaRouter(
+      CoordinationSettings settings,
+      Reach reach,
+      Transport transport,
+      PeerByteBudget budget,
+      NodeStats stats) {
+    this(settings, reach, transport, budget, stats, new ReplicaSpeeds(settings.self()));
+  }
 
   NodeId self() {
     return settings.self();

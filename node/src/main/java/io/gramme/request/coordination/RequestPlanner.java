@@ -58,7 +58,10 @@ public record RequestPlanner(Ring ring, BucketProperties bucket) {
                 needs.all,
                 policy(),
                 options.notfoundOk().or(bucket.notfoundOk()),
-                options.basicQuorum().or(bucket.basicQuorum()))
+                options.basicQuorum().or(bucket.basicQuorum()),
+                false,
+                AwaitedToken.NONE,
+                options.isOfBatch())
             .satisfying(options.after()));
   }
 

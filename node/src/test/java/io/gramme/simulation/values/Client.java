@@ -255,13 +255,16 @@ final class Client {
                 (item, onEnd) -> {
                   Events earlier = cluster.oracle.of(item).inQuorum();
                   ReplicaHealth health = cluster.healthOf(item);
+                  long now = cluster.world.now();
+                  boolean isRequired = availability.mustRead();
                   new KeyValue(process)
                       .get(
                           item.key(),
-                          cluster.reading(item, machine),
+                          cluster.readingInBatch(item, machine),
                           outcome -> {
-                            if (current == attempt && !(outcome instanceof ReadOutcome.Refused))
-                              check(item, outcome, earlier, health);
+                            if (outcome instanceof ReadOutcome.Refused refused)
+                              availability.onReadRefused(item, isRequired, now, refused.why());
+                            else if (current == attempt) check(item, outcome, earlier, health);
                             onEnd.run();
                           });
                 },

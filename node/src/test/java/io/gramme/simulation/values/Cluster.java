@@ -9,6 +9,7 @@ import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOptions.Flag;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.simulation.Machine;
+import io.gramme.simulation.PlantedFault;
 import io.gramme.simulation.World;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -96,7 +97,16 @@ final class Cluster {
 
   /** The options of a read at a node, whose {@code n_val} may be lower than R. */
   ReadOptions reading(Item item, Machine at) {
-    int read = Math.min(item.settings().read(), at.catalog().replicasOf(item.key().bucket()));
+    return reading(item, at, item.settings().read());
+  }
+
+  ReadOptions readingInBatch(Item item, Machine at) {
+    int omitted = world.has(PlantedFault.BATCH_COUNTS_UNASKED_REPLICA) ? 1 : 0;
+    return reading(item, at, item.settings().read() - omitted).ofBatch();
+  }
+
+  private ReadOptions reading(Item item, Machine at, int required) {
+    int read = Math.min(required, at.catalog().replicasOf(item.key().bucket()));
     return new ReadOptions(
         Quorum.of(read), Quorum.DEFAULT, Quorum.DEFAULT, Flag.FALSE, Flag.TRUE, Client.TIMEOUT);
   }

@@ -73,6 +73,11 @@ public record ValueFault(String pattern, List<Fault> faults) {
     add(PlantedFault.WRITE_KEEPS_FORMER_ENTRIES, "I9: a query returns .* has removed");
     add(PlantedFault.UNBUILT_INDEX_ANSWERS, "I9: a query misses .*", Fault.DELAY_GOSSIP);
     add(PlantedFault.WRITE_MISSES_DECLARATION, "I9: a query misses .*", Fault.STALL);
+    add(
+        PlantedFault.BATCH_COUNTS_UNASKED_REPLICA,
+        "a read with R \\+ W > N misses .*",
+        Fault.ISOLATE,
+        Fault.STOP);
     add(PlantedFault.READ_IGNORES_TOKEN, "I10: a read misses .*");
     add(
         PlantedFault.TOKEN_OMITS_EARLIER_WRITES,

@@ -84,7 +84,8 @@ public record ValueScenario(
         hasQueries ? queryPercent : 0,
         fault == PlantedFault.CHECK_DELETED_SIBLINGS_SEPARATELY ? 70 : 25,
         hasTokens,
-        hasQueries && (isOpen ? scenario.seed % 3 > 0 : isOfDeclarations(fault)));
+        fault == PlantedFault.BATCH_COUNTS_UNASKED_REPLICA
+            || hasQueries && (isOpen ? scenario.seed % 3 > 0 : isOfDeclarations(fault)));
   }
 
   private static boolean isOfDeclarations(PlantedFault fault) {
