@@ -11,6 +11,19 @@
   <artifactId>gramme-ycsb</artifactId>
   <name>Gramme binding for YCSB</name>
 
+  <dependencyManagement>
+    <dependencies>
+      <!-- The clients of the other stores share one version of Netty. -->
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>4.1.138.Final</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>io.gramme</groupId>
@@ -30,6 +43,12 @@
       <groupId>org.apache.cassandra</groupId>
       <artifactId>java-driver-core</artifactId>
       <version>4.19.4</version>
+    </dependency>
+    <dependency>
+      <groupId>io.etcd</groupId>
+      <artifactId>jetcd-core</artifactId>
+      <!-- Later versions need Netty 4.2, and Cassandra's driver has 4.1. -->
+      <version>0.8.5</version>
     </dependency>
     <dependency>
       <groupId>com.basho.riak</groupId>

@@ -1,6 +1,7 @@
 package io.gramme.ycsb;
 
 import io.gramme.client.Bucket;
+import io.gramme.client.BucketName;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -8,7 +9,7 @@ import site.ycsb.ByteIterator;
 import site.ycsb.Status;
 
 /** Runs the workloads of YCSB with records that are the values of keys. */
-public final class GrammeBinding extends ClientBinding {
+public sealed class GrammeBinding extends ClientBinding permits ConsistentBinding {
 
   private int fields;
 
@@ -62,7 +63,11 @@ public final class GrammeBinding extends ClientBinding {
         });
   }
 
-  private static Bucket<Map<String, byte[]>> bucket(String table) {
-    return client().bucket(table, new RecordCodec());
+  BucketName nameOf(String table) {
+    return BucketName.of(table);
+  }
+
+  private Bucket<Map<String, byte[]>> bucket(String table) {
+    return client().bucket(nameOf(table), new RecordCodec());
   }
 }
