@@ -69,7 +69,7 @@ final class Export {
       add(format.of(Scope.ofType(type), properties));
     for (Bucket bucket : source.buckets()) {
       if (!bucket.type().equals(type)) continue;
-      int order = start.map(key -> ExportSource.ORDER.compare(bucket, key.bucket())).orElse(1);
+      int order = start.map(key -> Bucket.ORDER.compare(bucket, key.bucket())).orElse(1);
       if (order == 0) addKeys(bucket, start.map(Key::name), total);
       if (order > 0) addBucket(bucket, total);
     }

@@ -9,7 +9,6 @@ import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,12 +21,10 @@ import java.util.function.BiConsumer;
  */
 interface ExportSource extends AutoCloseable {
 
-  Comparator<Bucket> ORDER = Comparator.comparing(Bucket::type).thenComparing(Bucket::name);
-
   /** All properties of each type. */
   SortedMap<String, Map<String, Object>> types();
 
-  /** The buckets in their {@link #ORDER}. Some can have neither keys nor properties. */
+  /** The buckets in their {@link Bucket#ORDER}. Some can have neither keys nor properties. */
   List<Bucket> buckets();
 
   /** Whether the operator has named the buckets, so that one can be a typo. */

@@ -51,7 +51,7 @@ final class ExportedBackups implements ExportSource {
   private final boolean hasNamedBuckets;
   private final long nowMillis = System.currentTimeMillis();
   private final SortedMap<String, Map<String, Object>> types = new TreeMap<>();
-  private final SortedSet<Bucket> buckets = new TreeSet<>(ORDER);
+  private final SortedSet<Bucket> buckets = new TreeSet<>(Bucket.ORDER);
 
   private ExportedBackups(BackupSet backups, Selection selection, Console console) {
     this.backups = backups;

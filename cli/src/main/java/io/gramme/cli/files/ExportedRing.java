@@ -42,7 +42,7 @@ final class ExportedRing implements ExportSource {
   private final boolean hasNamedBuckets;
   private final Set<String> shownWarnings = new HashSet<>();
   private final SortedMap<String, Map<String, Object>> types = new TreeMap<>();
-  private final SortedSet<Bucket> buckets = new TreeSet<>(ORDER);
+  private final SortedSet<Bucket> buckets = new TreeSet<>(Bucket.ORDER);
 
   /** Reads the types, and lists their buckets. */
   ExportedRing(NodeSession session, Selection selection) {

@@ -10,7 +10,6 @@ import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Excerpt;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,9 +31,6 @@ record Survey(
   /** A round reads the feed of each. */
   static final int MAX_BUCKETS = 10_000;
 
-  static final Comparator<Bucket> ORDER =
-      Comparator.comparing(Bucket::type).thenComparing(Bucket::name);
-
   /**
    * Reads the properties, and lists the buckets.
    *
@@ -43,7 +39,7 @@ record Survey(
   static Survey of(Site site, Selection selection) {
     RingSchema schema = RingSchema.read(site.session());
     RingRecords records = site.records();
-    Set<Bucket> filled = new ConcurrentSkipListSet<>(ORDER);
+    Set<Bucket> filled = new ConcurrentSkipListSet<>(Bucket.ORDER);
     Failures failures = new Failures();
     failures.forEach(
         types(schema, selection),
@@ -88,7 +84,7 @@ record Survey(
 
   /** The buckets with keys, or with their own properties. */
   Set<Bucket> buckets() {
-    Set<Bucket> all = new TreeSet<>(ORDER);
+    Set<Bucket> all = new TreeSet<>(Bucket.ORDER);
     all.addAll(filled);
     for (Scope scope : schema.buckets().keySet())
       if (includes(selection, scope)) all.add(new Bucket(scope.type(), scope.bucket()));

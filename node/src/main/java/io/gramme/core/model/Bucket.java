@@ -1,5 +1,7 @@
 package io.gramme.core.model;
 
+import java.util.Comparator;
+
 /**
  * A namespace for keys with common properties. Buckets of one type share the type's properties.
  *
@@ -10,6 +12,11 @@ package io.gramme.core.model;
 public record Bucket(String type, Blob name) {
 
   public static final String DEFAULT_TYPE = "default";
+
+  /** By type, and then by name. */
+  public static final Comparator<Bucket> ORDER =
+      Comparator.comparing(Bucket::type).thenComparing(Bucket::name);
+
   public static final int MAX_NAME_BYTES = 4096;
 
   public Bucket {

@@ -4,7 +4,6 @@ import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
@@ -21,8 +20,7 @@ public final class KeyCounts {
   private static final int MAX_NAME_BYTES = 4 << 20;
 
   private final long nowMillis;
-  private final SortedMap<Bucket, Long> byBucket =
-      new TreeMap<>(Comparator.comparing(Bucket::type).thenComparing(Bucket::name));
+  private final SortedMap<Bucket, Long> byBucket = new TreeMap<>(Bucket.ORDER);
   private long nameBytes;
   private long keys;
   private long deleted;
