@@ -39,19 +39,17 @@ public final class CassandraBinding extends StoreBinding {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private static final String KEYSPACE = "ycsb";
-  private static final Object LOCK = new Object();
+  private static final SharedClient<CqlSession> SHARED = new SharedClient<>();
   private static final Map<String, PreparedStatement> PREPARED = new ConcurrentHashMap<>();
-  private static CqlSession session;
-  private static int users;
+
+  private CqlSession session;
 
   private List<String> fields = List.of();
 
   @Override
   public void init() {
     fields = IntStream.range(0, fieldCount()).mapToObj(i -> "field" + i).toList();
-    synchronized (LOCK) {
-      if (users++ == 0) session = connect();
-    }
+    session = SHARED.acquire(this::connect);
   }
 
   private CqlSession connect() {
@@ -87,11 +85,11 @@ public final class CassandraBinding extends StoreBinding {
 
   @Override
   public void cleanup() {
-    synchronized (LOCK) {
-      if (--users > 0) return;
-      session.close();
-      PREPARED.clear();
-    }
+    SHARED.release(
+        last -> {
+          last.close();
+          PREPARED.clear();
+        });
   }
 
   @Override
@@ -152,7 +150,7 @@ public final class CassandraBinding extends StoreBinding {
         });
   }
 
-  private static PreparedStatement prepared(String query) {
+  private PreparedStatement prepared(String query) {
     return PREPARED.computeIfAbsent(
         query,
         text ->

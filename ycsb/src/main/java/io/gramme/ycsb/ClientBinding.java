@@ -25,9 +25,9 @@ abstract class ClientBinding extends StoreBinding {
   static final String USER = "gramme.user";
   static final String SECRET_FILE = "gramme.secret-file";
 
-  private static final Object LOCK = new Object();
-  private static GrammeClient client;
-  private static int users;
+  private static final SharedClient<GrammeClient> SHARED = new SharedClient<>();
+
+  private GrammeClient client;
 
   private static ClientSettings settings(Properties properties) {
     ClientSettings settings =
@@ -42,19 +42,15 @@ abstract class ClientBinding extends StoreBinding {
 
   @Override
   public void init() {
-    synchronized (LOCK) {
-      if (users++ == 0) client = GrammeClient.connect(settings(getProperties()));
-    }
+    client = SHARED.acquire(() -> GrammeClient.connect(settings(getProperties())));
   }
 
   @Override
   public final void cleanup() {
-    synchronized (LOCK) {
-      if (--users == 0) client.close();
-    }
+    SHARED.release(GrammeClient::close);
   }
 
-  static GrammeClient client() {
+  final GrammeClient client() {
     return client;
   }
 

@@ -30,18 +30,16 @@ public final class EtcdBinding extends StoreBinding {
   private static final long TIMEOUT_SECONDS = 10;
 
   private static final RecordCodec CODEC = new RecordCodec();
-  private static final Object LOCK = new Object();
-  private static Client client;
-  private static int users;
+  private static final SharedClient<Client> SHARED = new SharedClient<>();
+
+  private Client client;
 
   private int fields;
 
   @Override
   public void init() {
     fields = fieldCount();
-    synchronized (LOCK) {
-      if (users++ == 0) client = connect();
-    }
+    client = SHARED.acquire(this::connect);
   }
 
   /**
@@ -56,9 +54,7 @@ public final class EtcdBinding extends StoreBinding {
 
   @Override
   public void cleanup() {
-    synchronized (LOCK) {
-      if (--users == 0) client.close();
-    }
+    SHARED.release(Client::close);
   }
 
   @Override

@@ -65,7 +65,7 @@ public final class MapBinding extends ClientBinding {
         });
   }
 
-  private static RemoteMap map(String table, String key) {
+  private RemoteMap map(String table, String key) {
     return client().map(bucket(table), key);
   }
 

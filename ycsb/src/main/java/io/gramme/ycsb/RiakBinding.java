@@ -32,18 +32,16 @@ public final class RiakBinding extends StoreBinding {
   static final String NODES = "riak.nodes";
 
   private static final RecordCodec CODEC = new RecordCodec();
-  private static final Object LOCK = new Object();
-  private static RiakClient client;
-  private static int users;
+  private static final SharedClient<RiakClient> SHARED = new SharedClient<>();
+
+  private RiakClient client;
 
   private int fields;
 
   @Override
   public void init() {
     fields = fieldCount();
-    synchronized (LOCK) {
-      if (users++ == 0) client = connect();
-    }
+    client = SHARED.acquire(this::connect);
   }
 
   private RiakClient connect() {
@@ -64,9 +62,7 @@ public final class RiakBinding extends StoreBinding {
 
   @Override
   public void cleanup() {
-    synchronized (LOCK) {
-      if (--users == 0) client.shutdown();
-    }
+    SHARED.release(RiakClient::shutdown);
   }
 
   @Override
@@ -112,7 +108,7 @@ public final class RiakBinding extends StoreBinding {
     throw failure;
   }
 
-  private static <T> T execute(RiakCommand<T, Location> command) {
+  private <T> T execute(RiakCommand<T, Location> command) {
     try {
       return client.execute(command);
     } catch (ExecutionException e) {
