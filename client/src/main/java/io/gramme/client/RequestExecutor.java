@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
@@ -42,6 +43,9 @@ final class RequestExecutor {
   private final long operationNanos;
   private final long attemptNanos;
 
+  /** The types that responses have shown to be consistent. The ring limits their number. */
+  private final Set<String> consistentTypes = ConcurrentHashMap.newKeySet();
+
   RequestExecutor(
       ClientSettings settings,
       Transport transport,
@@ -65,15 +69,23 @@ final class RequestExecutor {
    * @throws GrammeException if there is none
    */
   Response send(KeyLocation location, PreparedRequest prepared) {
-    return operation(location, prepared).run();
+    Response response = operation(location, prepared).run();
+    if (response.isConsistent()) consistentTypes.add(location.type());
+    return response;
   }
 
   private Operation operation(KeyLocation location, PreparedRequest prepared) {
-    RingView view = ring.view();
+    boolean isHedged = prepared.isRead() && prepared.waitNanos() == 0;
+    return new Operation(prepared, routeTo(location, prepared), isHedged);
+  }
+
+  /** Any other node would forward the write of a consistent key to its first primary. */
+  private Route routeTo(KeyLocation location, PreparedRequest prepared) {
     boolean isClientDriven = settings.coordination() == Coordination.CLIENT_DRIVEN;
-    Route route =
-        route(isClientDriven ? view.membersFor(location) : List.of(), view.replicas(), prepared);
-    return new Operation(prepared, route, prepared.isRead() && prepared.waitNanos() == 0);
+    RingView view = isClientDriven ? ring.view() : RingView.UNKNOWN;
+    return !prepared.isRead() && consistentTypes.contains(location.type())
+        ? route(view.preferenceListOf(location), 1, prepared)
+        : route(view.membersFor(location), view.replicas(), prepared);
   }
 
   /** Sends a request with the tokens of its key, and keeps the token of the response. */

@@ -32,6 +32,11 @@ record RingView(long epoch, int replicas, List<List<Endpoint>> preference) {
   List<Endpoint> membersFor(KeyLocation location) {
     if (isUnknown()) return List.of();
     List<Endpoint> any = preference.get(0);
-    return any.size() <= replicas ? any : preference.get(location.partition(preference.size()));
+    return any.size() <= replicas ? any : preferenceListOf(location);
+  }
+
+  /** The addresses of all members in the order of a key. */
+  List<Endpoint> preferenceListOf(KeyLocation location) {
+    return isUnknown() ? List.of() : preference.get(location.partition(preference.size()));
   }
 }

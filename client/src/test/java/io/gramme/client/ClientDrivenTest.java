@@ -55,6 +55,27 @@ class ClientDrivenTest {
   }
 
   @Test
+  void sendsConsistentWritesToFirstRunningPrimary() {
+    FakeNode[] owners = {ann, bob, cat, ann};
+    seed.setRing(ring(1, 3, owners));
+    for (FakeNode each : owners) each.answering(FakeNode.DONE.with("X-Gramme-Consistent", "true"));
+    bob.close();
+    try (GrammeClient client = client()) {
+      client.refreshRing().join();
+      Bucket<String> locks = client.bucket(BucketName.of("locks").inType("strict"), Codec.text());
+      locks.put("first", "shows the type");
+      for (int i = 0; i < 40; i++) {
+        KeyLocation location = new KeyLocation("strict", Name.of("locks"), Name.of("k" + i));
+        FakeNode owner = owners[location.partition(owners.length)];
+        locks.put("k" + i, "value " + i);
+        assertThat((owner == bob ? cat : owner).asked)
+            .extracting(FakeNode.Asked::body)
+            .contains("value " + i);
+      }
+    }
+  }
+
+  @Test
   void usesNextNodeOfPreferenceListWhenOwnerIsDown() {
     seed.setRing(ring(1, 1, ann, bob));
     ann.close();
