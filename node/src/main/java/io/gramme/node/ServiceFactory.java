@@ -184,7 +184,7 @@ final class ServiceFactory {
         view,
         new RecordImport(
                 view,
-                vnodes,
+                actors.coordinators(),
                 actors.hints(),
                 actors.admission(),
                 buckets(),

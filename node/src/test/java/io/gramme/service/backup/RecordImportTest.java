@@ -1,14 +1,15 @@
 package io.gramme.service.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketKeeper;
 import io.gramme.cluster.buckets.BucketProperties;
-import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.cluster.ringstate.MembershipStatus;
+import io.gramme.config.NodeSettings;
 import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.Dot;
 import io.gramme.core.causality.HybridTime;
@@ -30,21 +31,27 @@ import io.gramme.core.ring.RingVersion;
 import io.gramme.platform.admission.Admission;
 import io.gramme.platform.admission.Admission.Granted;
 import io.gramme.platform.admission.WorkKind;
+import io.gramme.platform.stats.NodeStats;
 import io.gramme.replica.hints.HintProtocol;
+import io.gramme.replica.vnode.RecordRules;
+import io.gramme.replica.vnode.TestNodes;
 import io.gramme.replica.vnode.VnodeProtocol;
 import io.gramme.replica.vnode.VnodeProtocol.Merge;
-import io.gramme.replica.vnode.Vnodes;
+import io.gramme.request.coordination.Coordinators;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.service.AdminResult;
 import io.gramme.service.NodeView;
 import io.gramme.service.TestViews;
 import io.gramme.service.data.GossipedBuckets;
 import io.gramme.service.data.MarkedFeature;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -73,7 +80,7 @@ class RecordImportTest {
   private final RecordImport recordImport =
       new RecordImport(
           view,
-          NodeRefs.of(Vnodes.PATH, kit.system(), ANN, vnodes.ref()),
+          coordinators(),
           hints.ref(),
           admission.ref(),
           new GossipedBuckets(view, keeper.ref(), kit.scheduler()),
@@ -82,7 +89,10 @@ class RecordImportTest {
 
   @BeforeAll
   static void startKit() {
-    kit = ActorTestKit.create("intake", ConfigFactory.parseString("pekko.loglevel = OFF"));
+    kit =
+        ActorTestKit.create(
+            "intake",
+            ConfigFactory.parseString("pekko.loglevel = OFF").withFallback(ManualTime.config()));
   }
 
   @Test
@@ -96,6 +106,45 @@ class RecordImportTest {
     assertThat(taken).isNotDone();
     merge.replyTo().tell(new VnodeProtocol.Stored(merge.request(), ANN));
     assertThat(taken.join()).isInstanceOf(AdminResult.Done.class);
+  }
+
+  @Test
+  void waitsForEachRecordWhenAResponseComesTwice() {
+    ringOf(ANN);
+    CompletableFuture<AdminResult> taken = take(CART, Key.of("shop", "list"));
+    grant();
+    Merge first = vnodes.expectMessageClass(Merge.class);
+    Merge second = vnodes.expectMessageClass(Merge.class);
+    for (Merge each : List.of(first, first, second))
+      each.replyTo().tell(new VnodeProtocol.Stored(each.request(), ANN));
+    assertThat(taken.join()).isInstanceOf(AdminResult.Done.class);
+  }
+
+  @Test
+  void reportsNoAnswerWhenAReplicaIsSilentUntilTheDeadline() {
+    ringOf(ANN);
+    CompletableFuture<AdminResult> taken = take(CART);
+    grant();
+    Merge merge = vnodes.expectMessageClass(Merge.class);
+    await()
+        .until(
+            () -> {
+              ManualTime.get(kit.system()).timePasses(Duration.ofSeconds(5));
+              return taken.isDone();
+            });
+    assertThat(taken.join()).isInstanceOf(AdminResult.NoAnswer.class);
+    hints.expectMessage(new HintProtocol.RequireRepair(ANN, merge.partition()));
+  }
+
+  @Test
+  void reportsNoAnswerAtTheLimitOfRequests() {
+    ringOf(ANN);
+    take(CART);
+    grant();
+    vnodes.expectMessageClass(Merge.class);
+    CompletableFuture<AdminResult> taken = take(CART);
+    grant();
+    assertThat(taken.join()).isEqualTo(new AdminResult.NoAnswer("this node, which is overloaded,"));
   }
 
   @Test
@@ -252,6 +301,21 @@ class RecordImportTest {
             new RecordBatch(List.of(new RecordBatch.Item(NAME, APPLES)), List.of(0L)));
     grant();
     assertThat(taken.toCompletableFuture().join()).isInstanceOf(AdminResult.NoAnswer.class);
+  }
+
+  /** They run one request at a time. */
+  private ActorRef<Coordinators.Command> coordinators() {
+    Duration minute = Duration.ofMinutes(1);
+    return kit.spawn(
+        Coordinators.create(
+            new Coordinators.Dependencies(
+                TestNodes.of(ANN, () -> 1_000, 0, new NodeStats(0)),
+                vnodes.ref(),
+                hints.ref(),
+                new RecordRules(20, 5, 1_000),
+                new NodeSettings.Requests(1, 9_000, 9_000, minute, 1_000, minute, minute, minute),
+                minute,
+                () -> false)));
   }
 
   private void ringWithConsistentType() {

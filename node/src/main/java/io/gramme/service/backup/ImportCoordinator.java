@@ -1,0 +1,95 @@
+package io.gramme.service.backup;
+
+import io.gramme.core.model.NodeId;
+import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.request.coordination.CoordinationProtocol;
+import io.gramme.request.coordination.Coordinator;
+import io.gramme.request.coordination.RequestEvent;
+import io.gramme.request.coordination.RequestHost;
+import io.gramme.request.coordination.RequestScope;
+import io.gramme.service.backup.PendingRecord.Merged;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Sends the records of one batch to their reachable replicas, and waits for all primaries among
+ * these. The merges begin together, so they share frames and the writes of each engine.
+ */
+final class ImportCoordinator implements Coordinator {
+
+  private final RequestHost host;
+  private final RequestScope request;
+
+  /** The place of a record is the phase in the number of its messages. */
+  private final List<PendingRecord> records;
+
+  private int awaited;
+
+  /**
+   * @param onEnded runs once, also if the actor fails. The records do not change afterwards
+   */
+  ImportCoordinator(
+      RequestHost host, RequestScope request, List<PendingRecord> records, Runnable onEnded) {
+    this.host = host;
+    this.request = request;
+    this.records = records;
+    request.whenEnded(onEnded);
+  }
+
+  @Override
+  public void begin() {
+    Set<NodeId> reachable = request.reach().reachable();
+    for (int place = 0; place < records.size(); place++) {
+      PendingRecord record = records.get(place);
+      var merge =
+          record.merge(request.numberOf(place), request.deadlineMillis(), request.replies());
+      for (NodeId learner : record.replicas().learners())
+        if (reachable.contains(learner)) request.send(learner, merge);
+      for (NodeId primary : record.replicas().primaries()) {
+        awaited++;
+        if (reachable.contains(primary)) request.send(primary, merge);
+        else count(record, primary, Merged.FAILED);
+      }
+    }
+    host.startTimer(TIMER, new RequestEvent.DeadlinePassed(), request.timeout());
+  }
+
+  @Override
+  public void onReplied(VnodeProtocol.Reply reply) {
+    count(records.get(RequestScope.phaseOf(reply.request())), reply.from(), Merged.of(reply));
+  }
+
+  @Override
+  public void onForwardAnswered(CoordinationProtocol.WriteAnswered answer) {}
+
+  /** A suspected node may still respond, which saves its range repairs. */
+  @Override
+  public void onNodeSuspected(NodeId node) {}
+
+  @Override
+  public void onNodeLost(NodeId node) {
+    for (PendingRecord record : records) count(record, node, Merged.FAILED);
+  }
+
+  @Override
+  public void onTimeoutPassed() {}
+
+  @Override
+  public void onDeadlinePassed() {
+    awaited = 0;
+  }
+
+  @Override
+  public boolean isFinished() {
+    return awaited == 0;
+  }
+
+  @Override
+  public void end() {
+    request.end();
+  }
+
+  private void count(PendingRecord record, NodeId node, Merged response) {
+    if (record.count(node, response)) awaited--;
+  }
+}
