@@ -26,11 +26,8 @@ class DocumentedSettingsTest {
     for (String row : Files.readAllLines(Path.of("../docs/reference/settings.md"))) {
       if (!row.startsWith("| `")) continue;
       String[] cells = row.replace("`", "").split("\\|");
-      String[] names = cells[1].split(",");
-      String[] defaults = cells[2].split(",");
-      assertThat(defaults).as(row).hasSameSizeAs(names);
-      for (int i = 0; i < names.length; i++)
-        listed.append(names[i]).append('=').append(defaults[i]).append('\n');
+      assertThat(cells[1]).as("one setting in each row").doesNotContain(",");
+      listed.append(cells[1]).append('=').append(cells[2]).append('\n');
     }
 
     Config actual =
