@@ -50,8 +50,8 @@ final class RedisLauncherTest {
   }
 
   @Test
-  void runsLinesOfReadmeAndProgramsOfRedisAndCanBeRepeated() throws Exception {
-    List<String> lines = Document.read(Path.of(".."), "README.md").block(START).lines();
+  void runsLinesOfManualAndProgramsOfRedisAndCanBeRepeated() throws Exception {
+    List<String> lines = Document.read(Path.of(".."), "docs/use/redis.md").block(START).lines();
     assertThat(done(lines.get(0) + OPTIONS)).contains("Redis clients: port " + PORT);
     assertThat(done(lines.get(1).replace("redis-cli", "redis-cli -p " + PORT))).isEqualTo("OK");
     assertThat(done(lines.get(2))).isEqualTo("hello");
