@@ -77,7 +77,7 @@ record DocumentationShell(Path root, Ports ports, Path room) {
         set -eu
         [ ! -f '%1$s' ] || . '%1$s'
         %2$s
-        declare -p cart context keys token 2>/dev/null >'%1$s' || true
+        declare -p cart context keys revision token 2>/dev/null >'%1$s' || true
         """
             .formatted(memory, atOurPorts(line));
     ProcessBuilder shell =
