@@ -69,6 +69,17 @@ class ConsistentRisksTest {
   }
 
   @Test
+  void warnsWhenFiveReplicasShrinkToThreeMembers() {
+    List<NodeId> all = List.of(ANN, BOB, CAT, DAN, EVE);
+    ring = Ring.of(RingVersion.first(all.stream().map(Member::of).toList(), 8, 5));
+
+    assertThat(plan(NAMES, all, new Change.Leave(DAN), new Change.Leave(EVE)).warnings())
+        .anyMatch(it -> it.contains("may lose their guarantee") && it.endsWith("4 members"));
+    assertThat(plan(NAMES, all, new Change.Leave(EVE)).warnings())
+        .noneMatch(it -> it.contains("may lose their guarantee"));
+  }
+
+  @Test
   void acceptsRemovalFromRingThatBeganWithTwo() {
     ring = Ring.of(RingVersion.first(List.of(Member.of(ANN), Member.of(BOB)), 8, 3));
 
