@@ -78,8 +78,8 @@ public final class RestoreCommand {
 
   private static final String WHOLE_CLUSTER_RISK =
       "consistent types lose their guarantee across this restore. Writes since the backup are lost,"
-          + " so a name can be granted twice, and revisions can repeat. Reset what compares them as"
-          + " fencing tokens.";
+          + " so a name can be granted twice, and revisions can repeat. Reset each service that"
+          + " stores the highest revision it has seen.";
   private static final String FORCE_RISK =
       "consistent types lose their guarantee if a key was deleted or has expired since the backup:"
           + " its value can return. An empty data directory avoids this risk.";
