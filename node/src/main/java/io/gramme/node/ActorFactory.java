@@ -9,6 +9,7 @@ import io.gramme.cluster.liveness.Bootstrap;
 import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.cluster.liveness.OwnDisk;
 import io.gramme.cluster.liveness.PeerMonitor;
+import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.liveness.PortCheck;
 import io.gramme.cluster.ringstate.RingGossip;
 import io.gramme.cluster.ringstate.RingKeeper;
@@ -16,7 +17,6 @@ import io.gramme.cluster.ringstate.RingProtocol;
 import io.gramme.cluster.ringstate.StorageReport;
 import io.gramme.config.HeapFraction;
 import io.gramme.config.NodeSettings;
-import io.gramme.core.causality.SteadyClock;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Endpoint;
 import io.gramme.core.model.Feature;
@@ -24,17 +24,18 @@ import io.gramme.core.model.Key;
 import io.gramme.core.ring.Ring;
 import io.gramme.platform.admission.Admission;
 import io.gramme.platform.admission.SlicePlan;
+import io.gramme.repair.Host;
+import io.gramme.repair.WorkerActor;
 import io.gramme.repair.antientropy.AntiEntropy;
 import io.gramme.repair.antientropy.FilledReplicasFile;
 import io.gramme.repair.antientropy.LateRecords;
-import io.gramme.repair.enrolment.Enroller;
-import io.gramme.repair.reaping.ReapMarks;
-import io.gramme.repair.reaping.TombstoneReaper;
+import io.gramme.repair.enrolment.Enrolments;
+import io.gramme.repair.reaping.RunningReaps;
 import io.gramme.repair.scanning.Compactor;
 import io.gramme.repair.scanning.ExpiryPlan;
 import io.gramme.repair.scanning.FieldBuildPlan;
 import io.gramme.repair.scanning.IndexBuildPlan;
-import io.gramme.repair.scanning.PartitionScanner;
+import io.gramme.repair.scanning.ScanRunner;
 import io.gramme.repair.scanning.ScrubPlan;
 import io.gramme.repair.transfer.Checkpoints;
 import io.gramme.repair.transfer.Transfers;
@@ -70,9 +71,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.slf4j.LoggerFactory;
 
 /** Creates the actors of a node with their dependencies. The {@link NodeGuardian} starts them. */
 final class ActorFactory {
@@ -398,74 +401,70 @@ final class ActorFactory {
             dependencies.view()::publishAntiEntropy));
   }
 
-  Behavior<Enroller.Command> enroller(
-      ActorRef<VnodeProtocol.Command> vnodes, ActorRef<AntiEntropy.Command> antiEntropy) {
-    return Enroller.create(
-        new Enroller.Dependencies(
-            node, voters, vnodes, antiEntropy, dependencies.view()::publishWithoutVote));
+  WorkerActor.Dependencies workers(
+      ActorRef<VnodeProtocol.Command> vnodes, ActorRef<Admission.Command> admission) {
+    return new WorkerActor.Dependencies(node, vnodes, admission);
   }
 
-  Behavior<TombstoneReaper.Command> reaper(
-      ActorRef<VnodeProtocol.Command> vnodes,
-      ActorRef<HintProtocol.Command> hints,
-      ActorRef<AntiEntropy.Command> antiEntropy,
-      ActorRef<ReapMarks.Command> marks,
-      ActorRef<Admission.Command> admission) {
-    NodeSettings.Repair settings = dependencies.settings().repair();
-    return TombstoneReaper.create(
-        new TombstoneReaper.Dependencies(
-            node,
-            vnodes,
-            hints,
+  Function<Host, Enrolments> enroller(ActorRef<AntiEntropy.Command> antiEntropy) {
+    var enrolments =
+        new Enrolments.Dependencies(
+            () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+            voters::standing,
+            voters::losses,
             antiEntropy,
-            marks,
-            admission,
+            dependencies.view()::publishWithoutVote);
+    return host -> new Enrolments(host, enrolments, node.randomness().getAsLong() >>> 2);
+  }
+
+  Function<Host, RunningReaps> reaper(
+      ActorRef<AntiEntropy.Command> antiEntropy, Function<Peers, RunningReaps.Members> members) {
+    NodeSettings.Repair settings = dependencies.settings().repair();
+    var log = LoggerFactory.getLogger(RunningReaps.class);
+    var reaps =
+        new RunningReaps.Dependencies(
+            antiEntropy,
+            members,
             settings.tombstones(),
             settings.antiEntropy().timeout(),
-            dependencies.view()::publishTombstones));
+            e -> log.error("A reaping round failed; a later scan repeats it", e),
+            dependencies.view()::publishTombstones);
+    return host -> new RunningReaps(host, reaps);
   }
 
-  Behavior<PartitionScanner.Command> scrubber(
-      ActorRef<VnodeProtocol.Command> vnodes, ActorRef<Admission.Command> admission) {
+  Function<Host, ScanRunner> scrubber() {
     SplittableRandom random = new SplittableRandom(node.randomness().getAsLong());
-    return PartitionScanner.create(
-        new ScrubPlan(dependencies.settings().repair().scrub(), verified, random),
-        new PartitionScanner.Dependencies(vnodes, admission, SCRUB_TIMEOUT, node));
+    var plan = new ScrubPlan(dependencies.settings().repair().scrub(), verified, random);
+    return host -> new ScanRunner(host, plan, SCRUB_TIMEOUT);
   }
 
-  Behavior<PartitionScanner.Command> indexBuilder(
-      ActorRef<VnodeProtocol.Command> vnodes, ActorRef<Admission.Command> admission) {
+  Function<Host, ScanRunner> indexBuilder() {
     DataDirectory directory = dependencies.directory();
-    return PartitionScanner.create(
+    var plan =
         new IndexBuildPlan(
             dependencies.settings().repair().scrub().sliceEntries(),
-            partition -> directory.store(partition).indexState() == IndexState.COMPLETE),
-        new PartitionScanner.Dependencies(vnodes, admission, SCRUB_TIMEOUT, node));
+            partition -> directory.store(partition).indexState() == IndexState.COMPLETE);
+    return host -> new ScanRunner(host, plan, SCRUB_TIMEOUT);
   }
 
-  Behavior<PartitionScanner.Command> fieldBuilder(
-      ActorRef<VnodeProtocol.Command> vnodes, ActorRef<Admission.Command> admission) {
-    return PartitionScanner.create(
+  Function<Host, ScanRunner> fieldBuilder() {
+    var plan =
         new FieldBuildPlan(
             dependencies.settings().repair().scrub().sliceEntries(),
-            dependencies.directory().declaredIndexes()::nextPartition),
-        new PartitionScanner.Dependencies(vnodes, admission, SCRUB_TIMEOUT, node));
+            dependencies.directory().declaredIndexes()::nextPartition);
+    return host -> new ScanRunner(host, plan, SCRUB_TIMEOUT);
   }
 
-  Behavior<PartitionScanner.Command> expirer(
-      ActorRef<VnodeProtocol.Command> vnodes, ActorRef<Admission.Command> admission) {
+  Function<Host, ScanRunner> expirer() {
     NodeSettings.Repair settings = dependencies.settings().repair();
-    SteadyClock time = dependencies.view().time();
-    return PartitionScanner.create(
-        new ExpiryPlan(settings.expiry(), time::isUncertain),
-        new PartitionScanner.Dependencies(
-            vnodes, admission, settings.antiEntropy().timeout(), node));
+    var plan = new ExpiryPlan(settings.expiry(), dependencies.view().time()::isUncertain);
+    return host -> new ScanRunner(host, plan, settings.antiEntropy().timeout());
   }
 
   Behavior<Transfers.Command> transfers(
       ActorRef<VnodeProtocol.Command> vnodes,
       ActorRef<AntiEntropy.Command> antiEntropy,
-      ActorRef<Enroller.Command> enroller,
+      WorkerActor.Ref<Enrolments> enroller,
       ActorRef<RingProtocol.Command> ring,
       ActorRef<Admission.Command> admission) {
     return Transfers.create(
@@ -473,7 +472,7 @@ final class ActorFactory {
             node,
             vnodes,
             antiEntropy,
-            enroller,
+            request -> enroller.tell(it -> it.onEnrolGained(request)),
             admission,
             new Checkpoints(dependencies.settings().dataDirectory().resolve("transfers")),
             dependencies.settings().transfers(),

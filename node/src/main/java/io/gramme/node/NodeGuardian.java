@@ -22,11 +22,15 @@ import io.gramme.platform.stats.NodeStats;
 import io.gramme.platform.wire.PartLimits;
 import io.gramme.platform.wire.PartReceiver;
 import io.gramme.platform.wire.PartSender;
+import io.gramme.repair.Host;
+import io.gramme.repair.RingRecipient;
+import io.gramme.repair.Worker;
+import io.gramme.repair.WorkerActor;
 import io.gramme.repair.antientropy.AntiEntropy;
-import io.gramme.repair.enrolment.Enroller;
+import io.gramme.repair.enrolment.Enrolments;
 import io.gramme.repair.reaping.ReapMarks;
-import io.gramme.repair.reaping.TombstoneReaper;
-import io.gramme.repair.scanning.PartitionScanner;
+import io.gramme.repair.reaping.RunningReaps;
+import io.gramme.repair.scanning.ScanRunner;
 import io.gramme.repair.transfer.Transfers;
 import io.gramme.replica.changes.LogServer;
 import io.gramme.replica.hints.HintBuffers;
@@ -49,6 +53,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -145,9 +151,10 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   private final ActorRef<CatalogKeeper.Command> access;
   private final ActorRef<Object> hintBuffers;
   private final ActorRef<Object> antiEntropy;
-  private final ActorRef<Enroller.Command> enroller;
-  private final ActorRef<TombstoneReaper.Command> reaper;
-  private final List<ActorRef<PartitionScanner.Command>> scanners;
+  private final WorkerActor.Dependencies workers;
+  private final WorkerActor.Ref<Enrolments> enroller;
+  private final WorkerActor.Ref<RunningReaps> reaper;
+  private final List<WorkerActor.Ref<ScanRunner>> scanners;
   private final ActorRef<Transfers.Command> transfers;
   private final ActorRef<RingProtocol.Command> ring;
   private final ActorRef<RingGossip.Command> ringGossip;
@@ -204,15 +211,17 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     membership = start(actors.peerMonitor(disk, ringGossip), "membership");
     antiEntropy = startBlocking(actors.antiEntropy(vnodes, admission), AntiEntropy.PATH);
     ActorRef<AntiEntropy.Command> comparisons = antiEntropy.unsafeUpcast();
-    enroller = start(actors.enroller(vnodes, comparisons), "enroller");
+    workers = actors.workers(vnodes, admission);
+    enroller = startWorker(actors.enroller(comparisons), "enroller");
     var reapMarks = startBlocking(ReapMarks.create(self, disk), ReapMarks.PATH);
-    reaper = start(actors.reaper(vnodes, hints, comparisons, reapMarks, admission), "reaper");
+    var members = RunningReaps.Members.in(context.getSystem(), self, vnodes, hints, reapMarks);
+    reaper = startWorker(actors.reaper(comparisons, members), "reaper");
     scanners =
         List.of(
-            start(actors.scrubber(vnodes, admission), "scrubber"),
-            start(actors.indexBuilder(vnodes, admission), "index-builder"),
-            start(actors.fieldBuilder(vnodes, admission), "field-builder"),
-            start(actors.expirer(vnodes, admission), "expirer"));
+            startWorker(actors.scrubber(), "scrubber"),
+            startWorker(actors.indexBuilder(), "index-builder"),
+            startWorker(actors.fieldBuilder(), "field-builder"),
+            startWorker(actors.expirer(), "expirer"));
     transfers =
         startBlocking(
             actors.transfers(vnodes, comparisons, enroller, ring, admission), Transfers.PATH);
@@ -289,6 +298,10 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     return start(behavior, name, Props.empty());
   }
 
+  private <W extends Worker> WorkerActor.Ref<W> startWorker(Function<Host, W> worker, String name) {
+    return new WorkerActor.Ref<>(start(WorkerActor.create(workers, worker), name));
+  }
+
   /** Starts an actor that reads or writes files. */
   private <T> ActorRef<T> startBlocking(Behavior<T> behavior, String name) {
     return start(behavior, name, BLOCKING);
@@ -307,15 +320,19 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     Set<NodeId> others = new HashSet<>(message.ring().participants());
     others.remove(dependencies.self().id());
     tellCatalogs(new CatalogKeeper.RingKnown(Set.copyOf(others)));
-    hintBuffers.tell(new HintBuffers.RingChanged(message.ring()));
-    enroller.tell(new Enroller.RingChanged(message.ring()));
-    // Anti-entropy comes next: it ignores the comparisons that others request for a newer ring.
-    antiEntropy.tell(new AntiEntropy.RingChanged(message.ring()));
-    reaper.tell(new TombstoneReaper.RingChanged(message.ring()));
-    transfers.tell(new Transfers.RingChanged(message.ring()));
-    var partitions = new PartitionScanner.PartitionsChanged(message.ring().partitions());
-    scanners.forEach(scanner -> scanner.tell(partitions));
+    for (RingRecipient each : RingRecipient.values()) inputOf(each).accept(message.ring());
     return this;
+  }
+
+  private Consumer<Ring> inputOf(RingRecipient recipient) {
+    return switch (recipient) {
+      case HINTS -> now -> hintBuffers.tell(new HintBuffers.RingChanged(now));
+      case ENROLMENTS -> enroller::tellRing;
+      case ANTI_ENTROPY -> now -> antiEntropy.tell(new AntiEntropy.RingChanged(now));
+      case REAPING -> reaper::tellRing;
+      case TRANSFERS -> now -> transfers.tell(new Transfers.RingChanged(now));
+      case SCANS -> now -> scanners.forEach(scanner -> scanner.tellRing(now));
+    };
   }
 
   private Behavior<Command> onPeersPublished(PeersPublished message) {
@@ -324,9 +341,10 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     coordinators.tell(new Coordinators.PeersChanged(message.peers()));
     hintBuffers.tell(new HintBuffers.PeersChanged(message.peers()));
     antiEntropy.tell(new AntiEntropy.PeersChanged(message.peers()));
-    enroller.tell(new Enroller.PeersChanged(message.peers()));
-    reaper.tell(new TombstoneReaper.PeersChanged(message.peers()));
+    enroller.tellPeers(message.peers());
+    reaper.tellPeers(message.peers());
     transfers.tell(new Transfers.PeersChanged(message.peers()));
+    scanners.forEach(scanner -> scanner.tellPeers(message.peers()));
     tellCatalogs(new CatalogKeeper.PeersChanged(message.peers()));
     ring.tell(new RingKeeper.PeersChanged(message.peers()));
     ringGossip.tell(new RingGossip.PeersChanged(message.peers()));
@@ -351,7 +369,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   private Behavior<Command> onBucketsPublished(BucketsPublished message) {
     antiEntropy.tell(new AntiEntropy.BucketsChanged(message.catalog()));
     if (message.catalog().hasConsistentTypes()) {
-      enroller.tell(new Enroller.ConsistentTypeFound());
+      enroller.tell(Enrolments::onConsistentType);
       transfers.tell(new Transfers.ConsistentTypeFound());
     }
     return this;

@@ -7,31 +7,29 @@ import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.Stage;
 import io.gramme.core.ring.TransferMark;
 import io.gramme.core.ring.TransferMarks;
-import io.gramme.documents.TransferStatus.Outgoing;
 import io.gramme.repair.ReplyTo;
 import io.gramme.repair.antientropy.AntiEntropy;
-import io.gramme.repair.enrolment.Enroller;
+import io.gramme.repair.enrolment.Enrolments;
 import io.gramme.repair.transfer.Checkpoint;
 import io.gramme.repair.transfer.CleanupRunner;
 import io.gramme.repair.transfer.RunningTransfers;
 import io.gramme.repair.transfer.TransferRunner;
 import java.time.Duration;
 import java.util.function.Consumer;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /** The real {@link RunningTransfers} and the real {@link CleanupRunner} of a process. */
-final class Moves implements CleanupRunner.Listener, RunningTransfers.Ports<Moves.Transfer> {
+final class Moves implements RunningTransfers.Ports<Moves.Transfer> {
 
   /** A transfer that begins here fetches nothing, so its comparisons must move all records. */
   private static final Checkpoint AT_END = new Checkpoint(Blob.EMPTY, true, 0, 0);
 
   private final NodeProcess process;
-  private final ActorRef<Enroller.Command> enroller;
+  private final Consumer<Enrolments.EnrolGained> enroller;
   private final TransferSettings settings;
   private final CleanupRunner cleanup;
   private final RunningTransfers<Transfer> transfers;
 
-  Moves(NodeProcess process, ActorRef<Enroller.Command> enroller) {
+  Moves(NodeProcess process, Consumer<Enrolments.EnrolGained> enroller) {
     this.process = process;
     this.enroller = enroller;
     this.settings =
@@ -41,7 +39,7 @@ final class Moves implements CleanupRunner.Listener, RunningTransfers.Ports<Move
             process.world.scenario.pageBytes,
             Duration.ofSeconds(2),
             Duration.ofMillis(500));
-    this.cleanup = new CleanupRunner(new ProcessHost(process), settings, this);
+    this.cleanup = new CleanupRunner(new ProcessHost(process), settings, view -> {});
     this.transfers =
         new RunningTransfers<>(
             process.id(),
@@ -56,7 +54,7 @@ final class Moves implements CleanupRunner.Listener, RunningTransfers.Ports<Move
   }
 
   void onPeers() {
-    cleanup.onPeers(process.peers.others());
+    cleanup.onPeers(process.peers.peers());
     transfers.all().forEach(it -> tell(it, runner -> runner.onPeers(process.peers.others())));
   }
 
@@ -89,15 +87,6 @@ final class Moves implements CleanupRunner.Listener, RunningTransfers.Ports<Move
   @Override
   public void deleteCheckpointsExcept(RingId current) {
     process.machine.directory.checkpoints.keySet().removeIf(it -> !it.of().equals(current));
-  }
-
-  @Override
-  public void seen(Outgoing view) {}
-
-  @Override
-  public void deleted(int partition, long count) {
-    process.world.note(
-        () -> process.id() + " has cleaned up " + count + " records of " + partition);
   }
 
   final class Transfer implements TransferRunner.Ports {

@@ -7,6 +7,7 @@ import io.gramme.platform.admission.Admission;
 import io.gramme.platform.admission.WorkKind;
 import io.gramme.platform.stats.NodeStats;
 import io.gramme.repair.ReplyTo;
+import io.gramme.repair.RingRecipient;
 import io.gramme.repair.antientropy.LateRecords;
 import io.gramme.replica.hints.HintBuffers;
 import io.gramme.replica.vnode.MaintenanceProtocol;
@@ -70,7 +71,7 @@ public final class NodeProcess {
     this.repair = new Repair(this);
     this.voting = new Voting(this);
     this.reaper = new Reaper(this);
-    this.moves = new Moves(this, voting.ref);
+    this.moves = new Moves(this, voting::enrol);
     this.scans = new Scans(this);
   }
 
@@ -169,12 +170,18 @@ public final class NodeProcess {
   private void publishRing() {
     Ring ring = machine.ring();
     replica.onRing(ring);
-    hints.tell(new HintBuffers.RingChanged(ring));
-    voting.onRing(ring);
-    repair.sessions.onRing(ring);
-    reaper.reaps.onRing(ring);
-    moves.onRing(ring);
-    scans.onRing(ring);
+    for (RingRecipient each : RingRecipient.values()) inputOf(each).accept(ring);
+  }
+
+  private Consumer<Ring> inputOf(RingRecipient recipient) {
+    return switch (recipient) {
+      case HINTS -> ring -> hints.tell(new HintBuffers.RingChanged(ring));
+      case ENROLMENTS -> voting::onRing;
+      case ANTI_ENTROPY -> repair.sessions::onRing;
+      case REAPING -> reaper.reaps::onRing;
+      case TRANSFERS -> moves::onRing;
+      case SCANS -> scans::onRing;
+    };
   }
 
   void onCatalog() {
@@ -185,9 +192,9 @@ public final class NodeProcess {
   void onPeers() {
     requests.onPeers();
     hints.tell(new HintBuffers.PeersChanged(peers.peers()));
-    voting.enrolments.onPeers(peers.others());
+    voting.enrolments.onPeers(peers.peers());
     repair.sessions.onPeers(peers.others());
-    reaper.onPeers();
+    reaper.reaps.onPeers(peers.peers());
     moves.onPeers();
   }
 
@@ -247,7 +254,9 @@ public final class NodeProcess {
       world.count(Event.REAPED_TOMBSTONES, it.count());
     else if (reply instanceof MaintenanceProtocol.Expired it)
       world.count(Event.EXPIRED_RECORDS, it.keys());
-    else if (reply instanceof TransferProtocol.RecordsCleanedUp it)
+    else if (reply instanceof TransferProtocol.RecordsCleanedUp it) {
       world.count(Event.CLEANED_UP_RECORDS, it.count());
+      world.note(() -> id() + " has cleaned up " + it.count() + " records");
+    }
   }
 }

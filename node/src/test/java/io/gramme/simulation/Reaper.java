@@ -39,22 +39,19 @@ final class Reaper {
             new ProcessHost(process, this::deliver),
             new RunningReaps.Dependencies(
                 process.repair.ref,
-                node -> true,
+                peers -> members(),
                 settings,
                 TIMEOUT,
                 e -> {
                   throw e;
-                }),
-            members());
-  }
-
-  void onPeers() {
-    reaps.onMembers(members());
+                },
+                view -> {}));
   }
 
   private RunningReaps.Members members() {
     return new RunningReaps.Members(
         process.peers.reachable(),
+        node -> true,
         process::send,
         (member, count) -> process.send(member, there -> there.hints.receive(count)),
         (member, mark) -> process.send(member, there -> there.reaper.marks.accept(mark)));

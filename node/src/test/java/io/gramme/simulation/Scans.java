@@ -50,6 +50,6 @@ final class Scans {
   }
 
   void onRing(Ring ring) {
-    scanners.forEach(it -> it.onPartitions(ring.partitions()));
+    scanners.forEach(it -> it.onRing(ring));
   }
 }

@@ -1,23 +1,17 @@
 package io.gramme.simulation;
 
 import io.gramme.core.ring.Ring;
-import io.gramme.repair.ReplyTo;
-import io.gramme.repair.enrolment.Enroller;
 import io.gramme.repair.enrolment.Enrolments;
 import io.gramme.replica.vnode.VnodeProtocol;
 import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import io.gramme.replica.vnode.VoteProtocol.HighestPromise;
 import io.gramme.replica.vnode.Voters;
 import java.util.function.Consumer;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /** The real {@link Enrolments} of a process, with the faults that are planted around them. */
 final class Voting {
 
   final Enrolments enrolments;
-
-  /** Receives the requests of transfers. */
-  final ActorRef<Enroller.Command> ref = new ReplyTo<>(this::onCommand);
 
   private final NodeProcess process;
   private final World world;
@@ -31,7 +25,11 @@ final class Voting {
         new Enrolments(
             new ProcessHost(process, this::deliver),
             new Enrolments.Dependencies(
-                this::elapsedMillis, voters::standing, voters::losses, process.repair.ref),
+                this::elapsedMillis,
+                voters::standing,
+                voters::losses,
+                process.repair.ref,
+                withoutVote -> {}),
             0);
     if (process.machine.catalog().hasConsistentTypes()) enrolments.onConsistentType();
   }
@@ -61,8 +59,9 @@ final class Voting {
         });
   }
 
-  private void onCommand(Enroller.Command command) {
-    process.enqueue(() -> enrolments.onEnrolGained((Enroller.EnrolGained) command));
+  /** Receives the request of a transfer. */
+  void enrol(Enrolments.EnrolGained request) {
+    process.enqueue(() -> enrolments.onEnrolGained(request));
   }
 
   private void deliver(Reply reply, Consumer<Reply> runner) {

@@ -1,11 +1,14 @@
 package io.gramme.repair.enrolment;
 
+import io.gramme.cluster.liveness.Peers;
 import io.gramme.core.machine.Step;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.Stage;
 import io.gramme.core.ring.TransferMark;
 import io.gramme.repair.Host;
+import io.gramme.repair.Worker;
 import io.gramme.repair.antientropy.AntiEntropy;
 import io.gramme.replica.vnode.VnodeProtocol;
 import io.gramme.replica.vnode.VnodeProtocol.Reply;
@@ -21,11 +24,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides which replicas of this node enrol, and runs an {@link EnrolmentRound} with its messages
@@ -35,7 +41,9 @@ import org.apache.pekko.actor.typed.ActorRef;
  * enrols when its transfer requests that, behind the fences, and then also if it has an entry from
  * an earlier ring. Not thread-safe.
  */
-public final class Enrolments {
+public final class Enrolments implements Worker {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Enrolments.class);
 
   /** The interval of {@link #onTick}, once a consistent type exists. */
   public static final Duration TICK = Duration.ofMillis(200);
@@ -55,6 +63,12 @@ public final class Enrolments {
   /** The request number of responses that no enrolment awaits. */
   private static final long NO_ENROLMENT = 0;
 
+  /** Enrols a replica that this node gains. Without a reply, its transfer repeats the request. */
+  public record EnrolGained(int partition, RingId of, ActorRef<Enrolled> replyTo) {}
+
+  /** The replica has enrolled since the first request. */
+  public record Enrolled() {}
+
   /**
    * The collaborators of enrolments.
    *
@@ -62,12 +76,14 @@ public final class Enrolments {
    * @param standing whether this node's replica of a partition has a voter entry
    * @param lossCount a number that grows whenever that replica loses records or promises
    * @param antiEntropy compares partitions on request
+   * @param withoutVote receives the partitions without a vote at the first tick, and each change
    */
   public record Dependencies(
       LongSupplier elapsedMillis,
       IntFunction<Standing> standing,
       IntToLongFunction lossCount,
-      ActorRef<AntiEntropy.Command> antiEntropy) {}
+      ActorRef<AntiEntropy.Command> antiEntropy,
+      Consumer<SortedSet<Integer>> withoutVote) {}
 
   private final NodeId self;
   private final Host host;
@@ -78,13 +94,14 @@ public final class Enrolments {
   private final Map<Long, Running> byNumber = new HashMap<>();
 
   /** For each partition whose transfer waits for the enrolment, the ref for the reply. */
-  private final Map<Integer, ActorRef<Enroller.Enrolled>> requests = new HashMap<>();
+  private final Map<Integer, ActorRef<Enrolled>> requests = new HashMap<>();
 
   /** The partitions in whose quorum groups this node is, ascending. */
   private List<Integer> counted = List.of();
 
   private Optional<Ring> ring = Optional.empty();
   private Set<NodeId> reachable = Set.of();
+  private Optional<SortedSet<Integer>> published = Optional.empty();
   private boolean hasConsistentType;
   private long lastNumber;
 
@@ -104,13 +121,14 @@ public final class Enrolments {
             done -> onResponse(done.number(), EnrolmentRound::onCompared));
   }
 
-  /** A consistent type exists. Types are never deleted. */
+  /** A consistent type exists. Types are never deleted, so a repetition has no effect. */
   public void onConsistentType() {
+    if (hasConsistentType) return;
     hasConsistentType = true;
     ring.ifPresent(this::onRing);
   }
 
-  /** The ring was read from disk, or the ring or a transfer mark has changed. */
+  @Override
   public void onRing(Ring now) {
     if (ring.filter(before -> before.id().equals(now.id())).isEmpty()) requests.clear();
     requests.keySet().removeIf(partition -> now.stage(partition) == Stage.SETTLED);
@@ -120,16 +138,16 @@ public final class Enrolments {
     updateRounds();
   }
 
-  /** The reachable peers have changed. */
-  public void onPeers(Set<NodeId> peers) {
-    reachable = Set.copyOf(peers);
+  @Override
+  public void onPeers(Peers peers) {
+    reachable = peers.reachable();
   }
 
   /**
    * The transfer of a partition has fenced all old replicas. The reply follows after an enrolment
    * that began after the first such request. A request for another ring version has no effect.
    */
-  public void onEnrolGained(Enroller.EnrolGained request) {
+  public void onEnrolGained(EnrolGained request) {
     int partition = request.partition();
     if (ring.filter(known -> known.id().equals(request.of())).isEmpty()) return;
     if (requests.put(partition, request.replyTo()) == null && byPartition.containsKey(partition))
@@ -137,6 +155,7 @@ public final class Enrolments {
   }
 
   /** Begins and replaces rounds, and lets their timers expire, the earliest first. */
+  @Override
   public void onTick() {
     counted.stream()
         .filter(partition -> dependencies.standing().apply(partition) == Standing.UNKNOWN)
@@ -150,14 +169,32 @@ public final class Enrolments {
         .limit(MAX_STEPS_PER_TICK)
         .toList()
         .forEach(running -> running.apply(running.round.onTimer()));
+    publish(withoutVote());
+  }
+
+  @Override
+  public Duration tickInterval() {
+    return TICK;
+  }
+
+  @Override
+  public boolean isActive() {
+    return hasConsistentType;
   }
 
   /** The partitions in which a majority would count this node, but it is not known to vote. */
-  public SortedSet<Integer> withoutVote() {
+  SortedSet<Integer> withoutVote() {
     SortedSet<Integer> partitions = new TreeSet<>();
     for (int partition : counted)
       if (dependencies.standing().apply(partition) != Standing.VOTING) partitions.add(partition);
     return partitions;
+  }
+
+  private void publish(SortedSet<Integer> withoutVote) {
+    if (published.filter(withoutVote::equals).isPresent()) return;
+    if (withoutVote.isEmpty()) LOG.info("All replicas of this node vote");
+    published = Optional.of(withoutVote);
+    dependencies.withoutVote().accept(withoutVote);
   }
 
   /** After a refusal, the round repeats its request. */
@@ -248,7 +285,7 @@ public final class Enrolments {
       if (!(round instanceof EnrolmentRound.Enrolled)) return;
       end(this);
       Optional.ofNullable(requests.remove(enrolment.partition()))
-          .ifPresent(transfer -> transfer.tell(new Enroller.Enrolled()));
+          .ifPresent(transfer -> transfer.tell(new Enrolled()));
     }
 
     @Override

@@ -1,17 +1,24 @@
 package io.gramme.repair.reaping;
 
+import io.gramme.cluster.liveness.NodeRefs;
+import io.gramme.cluster.liveness.Peers;
 import io.gramme.config.NodeSettings.TombstoneSettings;
+import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.repair.Host;
+import io.gramme.repair.Worker;
 import io.gramme.repair.antientropy.AntiEntropy;
 import io.gramme.repair.reaping.ReapSchedule.Page;
+import io.gramme.replica.hints.HintBuffers;
 import io.gramme.replica.hints.HintProtocol;
 import io.gramme.replica.vnode.MaintenanceProtocol.TombstonesFound;
 import io.gramme.replica.vnode.VnodeProtocol;
 import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.replica.vnode.Vnodes;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,41 +26,70 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
  * The reaping rounds of one node. It begins a {@link ReapRunner} for each page that the {@link
  * ReapSchedule} selects, and passes each reply to the round with its number. Not thread-safe.
  */
-public final class RunningReaps {
+public final class RunningReaps implements Worker {
 
   /**
    * The collaborators of the rounds.
    *
    * @param antiEntropy compares partitions on request
-   * @param storesMarks whether the version of a member stores reap marks
+   * @param members returns the members while this node has these peers
    * @param timeout for replies of other nodes
    * @param failed receives the exception of a round, which then stops; the other rounds continue
+   * @param view receives the view at each tick
    */
   public record Dependencies(
       ActorRef<AntiEntropy.Command> antiEntropy,
-      Predicate<NodeId> storesMarks,
+      Function<Peers, Members> members,
       TombstoneSettings settings,
       Duration timeout,
-      Consumer<RuntimeException> failed) {}
+      Consumer<RuntimeException> failed,
+      Consumer<TombstonesView> view) {}
 
   /**
    * The members at one moment, and the ways to their actors. A round keeps those of its beginning,
    * so it sends nothing to a process that has started at another address since.
    *
    * @param reachable the reachable nodes, including this one
+   * @param storesMarks whether the version of a member stores reap marks
    */
   public record Members(
       Set<NodeId> reachable,
+      Predicate<NodeId> storesMarks,
       BiConsumer<NodeId, VnodeProtocol.Command> vnodes,
       BiConsumer<NodeId, HintProtocol.CountHints> hints,
-      BiConsumer<NodeId, ReapMarks.StoreMark> marks) {}
+      BiConsumer<NodeId, ReapMarks.StoreMark> marks) {
+
+    /** Finds the members in an actor system. The refs are those of the node {@code self}. */
+    public static Function<Peers, Members> in(
+        ActorSystem<?> system,
+        NodeId self,
+        ActorRef<VnodeProtocol.Command> ownVnodes,
+        ActorRef<HintProtocol.Command> ownHints,
+        ActorRef<ReapMarks.Command> ownMarks) {
+      var vnodes = NodeRefs.of(Vnodes.PATH, system, self, ownVnodes);
+      var hints = NodeRefs.of(HintBuffers.PATH, system, self, ownHints);
+      var marks = NodeRefs.of(ReapMarks.PATH, system, self, ownMarks);
+      return peers -> {
+        Set<NodeId> reachable = new HashSet<>(peers.reachable());
+        reachable.add(self);
+        return new Members(
+            reachable,
+            node -> node.equals(self) || peers.supports(node, Feature.REAP_MARKS),
+            (node, command) -> vnodes.on(node, peers).tell(command),
+            (node, command) -> hints.on(node, peers).tell(command),
+            (node, command) -> marks.on(node, peers).tell(command));
+      };
+    }
+  }
 
   private record Count(long total, long oldestMillis) {}
 
@@ -69,10 +105,10 @@ public final class RunningReaps {
   private long blockedRounds;
   private String lastBlockReason = "";
 
-  public RunningReaps(Host host, Dependencies dependencies, Members members) {
+  public RunningReaps(Host host, Dependencies dependencies) {
     this.host = host;
     this.dependencies = dependencies;
-    this.members = members;
+    this.members = dependencies.members().apply(Peers.NONE);
     this.schedule = new ReapSchedule(host.node().id(), dependencies.settings());
     this.refs =
         new ReapRunner.Refs(
@@ -88,6 +124,7 @@ public final class RunningReaps {
   }
 
   /** Another ring version stops all rounds, because other nodes may have to take part. */
+  @Override
   public void onRing(Ring now) {
     ring = Optional.of(now);
     if (!schedule.onRing(now)) return;
@@ -95,16 +132,22 @@ public final class RunningReaps {
     counts.clear();
   }
 
-  /** The reachable peers or their addresses have changed. */
-  public void onMembers(Members now) {
-    members = now;
+  @Override
+  public void onPeers(Peers peers) {
+    members = dependencies.members().apply(peers);
     for (long number : List.copyOf(rounds.keySet()))
-      tell(number, it -> it.onReachable(now.reachable()));
+      tell(number, it -> it.onReachable(members.reachable()));
   }
 
-  /** Follows at the interval {@link ReapSchedule#TICK}. */
+  @Override
   public void onTick() {
     schedule.onTick(host.node().nowMillis()).forEach(this::begin);
+    dependencies.view().accept(view());
+  }
+
+  @Override
+  public Duration tickInterval() {
+    return ReapSchedule.TICK;
   }
 
   TombstonesView view() {
@@ -126,7 +169,7 @@ public final class RunningReaps {
 
   private void begin(Page page) {
     Ring now = ring.orElseThrow();
-    ReapPlan plan = ReapPlan.of(now, page.partition(), dependencies.storesMarks());
+    ReapPlan plan = ReapPlan.of(now, page.partition(), members.storesMarks());
     var request = new ReapRunner.Request(page, now, plan, members, refs);
     rounds.put(page.number(), new ReapRunner(host, dependencies, request, progress));
     tell(page.number(), ReapRunner::begin);

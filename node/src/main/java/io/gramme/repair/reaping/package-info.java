@@ -1,7 +1,7 @@
 /**
  * The deletion of tombstones that all replicas store.
  *
- * <p>Main types: {@link io.gramme.repair.reaping.TombstoneReaper} (the actor), {@link
+ * <p>Main types: {@link io.gramme.repair.reaping.RunningReaps} (the worker), {@link
  * io.gramme.repair.reaping.ReapSchedule} (which tombstones are next), {@link
  * io.gramme.repair.reaping.ReapRunner} (the messages) and {@link
  * io.gramme.repair.reaping.ReapRound} (the proof that no deleted value can return). Rule of the

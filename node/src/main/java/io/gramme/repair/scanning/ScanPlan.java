@@ -5,7 +5,7 @@ import io.gramme.platform.admission.WorkKind;
 import io.gramme.replica.vnode.VnodeProtocol;
 import java.time.Duration;
 
-/** Decides what a {@link PartitionScanner} does next. Time is an argument. Not thread-safe. */
+/** Decides what a {@link ScanRunner} does next. Time is an argument. Not thread-safe. */
 public interface ScanPlan {
 
   /** The next action of the scanner. */

@@ -1,7 +1,9 @@
 package io.gramme.repair.scanning;
 
+import io.gramme.core.ring.Ring;
 import io.gramme.platform.admission.Admission;
 import io.gramme.repair.Host;
+import io.gramme.repair.Worker;
 import io.gramme.repair.scanning.ScanPlan.BuildEntries;
 import io.gramme.repair.scanning.ScanPlan.CheckRecords;
 import io.gramme.repair.scanning.ScanPlan.ExpireValues;
@@ -14,10 +16,9 @@ import java.time.Duration;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Runs one {@link ScanPlan} with its slices, its commands and their timer. Not thread-safe. */
-public final class ScanRunner {
+public final class ScanRunner implements Worker {
 
-  /** The time between two calls of {@link #onTick}. */
-  public static final Duration TICK = Duration.ofSeconds(1);
+  private static final Duration TICK = Duration.ofSeconds(1);
 
   private final Host host;
   private final ScanPlan plan;
@@ -39,16 +40,22 @@ public final class ScanRunner {
     this.replies = host.replyTo(Reply.class, this::onReply);
   }
 
-  /** Sets the number of partitions in the ring. */
-  public void onPartitions(int count) {
-    plan.onPartitions(count, now());
+  @Override
+  public void onRing(Ring ring) {
+    plan.onPartitions(ring.partitions(), now());
     // Until the first command, the node does not report that its indexes need a build.
     if (isWaiting) apply(plan.next(now()));
   }
 
+  @Override
   public void onTick() {
     plan.onTick(TICK);
     if (isWaiting) apply(plan.next(now()));
+  }
+
+  @Override
+  public Duration tickInterval() {
+    return TICK;
   }
 
   private void onSlice(Admission.Answer answer) {

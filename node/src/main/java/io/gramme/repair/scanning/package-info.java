@@ -3,7 +3,7 @@
  * values by tombstones, a build completes the secondary indexes, and a compaction returns the space
  * of deleted entries.
  *
- * <p>Main types: {@link io.gramme.repair.scanning.PartitionScanner} (the actor), {@link
+ * <p>Main types: {@link io.gramme.repair.scanning.ScanRunner} (the worker), {@link
  * io.gramme.repair.scanning.ScrubPlan}, {@link io.gramme.repair.scanning.ExpiryPlan} and {@link
  * io.gramme.repair.scanning.IndexBuildPlan} (its decisions). Rule of the package: a scan uses only
  * the vnodes and databases of this node, one range at a time.

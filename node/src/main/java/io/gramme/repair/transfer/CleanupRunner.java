@@ -1,5 +1,6 @@
 package io.gramme.repair.transfer;
 
+import io.gramme.cluster.liveness.Peers;
 import io.gramme.config.NodeSettings.TransferSettings;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.machine.Step;
@@ -13,6 +14,7 @@ import io.gramme.platform.admission.Admission;
 import io.gramme.platform.admission.WorkKind;
 import io.gramme.platform.stats.FailingKeys.Work;
 import io.gramme.repair.Host;
+import io.gramme.repair.Worker;
 import io.gramme.replica.vnode.KeyAttempts;
 import io.gramme.replica.vnode.TransferProtocol;
 import io.gramme.replica.vnode.TransferProtocol.MatchingFound;
@@ -28,28 +30,23 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Deletes the records that this node no longer replicates, one settled partition at a time. It
  * checks whether a partition has such records, and then runs a {@link CleanupRound} with its
  * messages and its timer. Not thread-safe.
  */
-public final class CleanupRunner implements CleanupEffect.Shell {
+public final class CleanupRunner implements Worker, CleanupEffect.Shell {
 
-  /** The interval of {@link #onTick}. */
-  public static final Duration TICK = Duration.ofSeconds(1);
+  private static final Logger LOG = LoggerFactory.getLogger(CleanupRunner.class);
+  private static final Duration TICK = Duration.ofSeconds(1);
 
   /** The range of request numbers of one check. Replies to earlier checks have no effect. */
   private static final long CALLS_PER_CHECK = 1L << 32;
-
-  /** Receives the progress of the cleanup. */
-  public interface Listener {
-    void seen(Outgoing view);
-
-    /** A round has ended, and has deleted at least one record. */
-    void deleted(int partition, long count);
-  }
 
   /** The partition in progress, with the ring at the start of the check. */
   private record Current(int partition, int rank, Ring ring) {}
@@ -57,7 +54,7 @@ public final class CleanupRunner implements CleanupEffect.Shell {
   private final Host host;
   private final NodeId self;
   private final TransferSettings settings;
-  private final Listener listener;
+  private final Consumer<Outgoing> view;
   private final ActorRef<VnodeProtocol.Reply> replies;
   private final CleanupPlan plan;
   private final KeyAttempts attempts = new KeyAttempts();
@@ -69,39 +66,46 @@ public final class CleanupRunner implements CleanupEffect.Shell {
   private long check;
   private long cleanedUp;
 
-  public CleanupRunner(Host host, TransferSettings settings, Listener listener) {
+  public CleanupRunner(Host host, TransferSettings settings, Consumer<Outgoing> view) {
     this.host = host;
     this.self = host.node().id();
     this.settings = settings;
-    this.listener = listener;
+    this.view = view;
     this.plan = new CleanupPlan(settings.backoff().toMillis());
     this.replies = host.replyTo(VnodeProtocol.Reply.class, this::onReply);
   }
 
-  /** The ring or a transfer stage has changed. Another ring version stops the current check. */
+  /** Another ring version stops the current check. */
+  @Override
   public void onRing(Ring now) {
     boolean isSame = ring.filter(before -> before.id().equals(now.id())).isPresent();
     ring = Optional.of(now);
     plan.onRing(now, self);
     if (!isSame) stopRound();
-    listener.seen(plan.view(cleanedUp));
+    view.accept(plan.view(cleanedUp));
     checkNext();
   }
 
-  /** The reachable peers have changed. */
-  public void onPeers(Set<NodeId> peers) {
-    reachable = peers;
+  @Override
+  public void onPeers(Peers peers) {
+    reachable = peers.reachable();
   }
 
   /** An operator has paused or resumed transfers. */
-  public void onPaused(boolean isNowPaused) {
+  void onPaused(boolean isNowPaused) {
     isPaused = isNowPaused;
     if (isPaused) stopRound();
     checkNext();
   }
 
+  @Override
   public void onTick() {
     checkNext();
+  }
+
+  @Override
+  public Duration tickInterval() {
+    return TICK;
   }
 
   private void stopRound() {
@@ -190,7 +194,7 @@ public final class CleanupRunner implements CleanupEffect.Shell {
         .onPass(Work.CLEANUP, checked.partition(), attempts.end(), now());
     plan.onChecked(checked.partition(), remaining > 0, lastError, now());
     stopRound();
-    listener.seen(plan.view(cleanedUp));
+    view.accept(plan.view(cleanedUp));
     checkNext();
   }
 
@@ -273,7 +277,11 @@ public final class CleanupRunner implements CleanupEffect.Shell {
   @Override
   public void report(long deleted, long remaining) {
     cleanedUp += deleted;
-    if (deleted > 0) listener.deleted(current.orElseThrow().partition(), deleted);
+    if (deleted > 0)
+      LOG.info(
+          "Partition {}: deleted {} records that this node no longer replicates",
+          current.orElseThrow().partition(),
+          deleted);
     end(
         remaining,
         remaining > 0 ? remaining + " records are not stored by all current replicas yet" : "");

@@ -11,6 +11,7 @@ import io.gramme.repair.transfer.TransfersView.Incoming;
 import io.gramme.repair.transfer.TransfersView.Phase;
 import io.gramme.replica.vnode.ThisNode;
 import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.Vnodes;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -83,7 +84,8 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
     super(context);
     this.request = request;
     this.node = request.dependencies().node();
-    this.vnodes = request.dependencies().allVnodes(context.getSystem());
+    this.vnodes =
+        NodeRefs.of(Vnodes.PATH, context.getSystem(), node.id(), request.dependencies().vnodes());
     this.peers = request.peers();
     Transfers.Dependencies dependencies = request.dependencies();
     this.runner =

@@ -9,12 +9,13 @@ import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.TransferMark;
 import io.gramme.repair.Host;
 import io.gramme.repair.antientropy.AntiEntropy;
-import io.gramme.repair.enrolment.Enroller;
+import io.gramme.repair.enrolment.Enrolments;
 import io.gramme.replica.vnode.TransferProtocol;
 import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Runs one {@link TransferRound} with its fetch, its messages and its timer. Not thread-safe. */
@@ -47,7 +48,7 @@ public final class TransferRunner {
       Ring ring,
       TransferSettings settings,
       ActorRef<AntiEntropy.Command> antiEntropy,
-      ActorRef<Enroller.Command> enroller) {}
+      Consumer<Enrolments.EnrolGained> enroller) {}
 
   /** The request number of all fences. Those of the fetches are higher. */
   private static final long FENCE = 0;
@@ -58,7 +59,7 @@ public final class TransferRunner {
   private final int partition;
   private final Effects effects = new Effects();
   private final ActorRef<AntiEntropy.Compared> comparisons;
-  private final ActorRef<Enroller.Enrolled> enrolments;
+  private final ActorRef<Enrolments.Enrolled> enrolments;
   private final ActorRef<Reply> replies;
   private Ring ring;
   private TransferRound round = new TransferRound.Finished();
@@ -79,7 +80,7 @@ public final class TransferRunner {
     this.ring = request.ring();
     this.comparisons =
         host.replyTo(AntiEntropy.Compared.class, done -> apply(round.onCompared(done.number())));
-    this.enrolments = host.replyTo(Enroller.Enrolled.class, done -> apply(round.onEnrolled()));
+    this.enrolments = host.replyTo(Enrolments.Enrolled.class, done -> apply(round.onEnrolled()));
     this.replies = host.replyTo(Reply.class, this::onReply);
   }
 
@@ -214,7 +215,7 @@ public final class TransferRunner {
 
     @Override
     public void enrol() {
-      request.enroller().tell(new Enroller.EnrolGained(partition, ring.id(), enrolments));
+      request.enroller().accept(new Enrolments.EnrolGained(partition, ring.id(), enrolments));
     }
 
     /** The stamp of the joint stage is the lowest that the replica accepts from now on. */

@@ -1,6 +1,5 @@
 package io.gramme.repair.transfer;
 
-import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.config.NodeSettings.TransferSettings;
 import io.gramme.core.ring.Ring;
@@ -8,12 +7,12 @@ import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.TransferMark;
 import io.gramme.documents.TransferStatus.Outgoing;
 import io.gramme.platform.admission.Admission;
+import io.gramme.repair.WorkerActor;
 import io.gramme.repair.antientropy.AntiEntropy;
-import io.gramme.repair.enrolment.Enroller;
+import io.gramme.repair.enrolment.Enrolments;
 import io.gramme.repair.transfer.TransfersView.Incoming;
 import io.gramme.replica.vnode.ThisNode;
 import io.gramme.replica.vnode.VnodeProtocol;
-import io.gramme.replica.vnode.Vnodes;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +20,6 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -32,7 +30,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
  * The actor for all transfers of this node. It starts a {@link PartitionTransfer} for each
- * partition that the node gains, and one {@link PartitionCleanup} for records that it no longer
+ * partition that the node gains, and one {@link CleanupRunner} for records that it no longer
  * replicates. It writes small files and needs a dispatcher for blocking calls.
  */
 public final class Transfers extends AbstractBehavior<Transfers.Command> {
@@ -88,22 +86,17 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
       ThisNode node,
       ActorRef<VnodeProtocol.Command> vnodes,
       ActorRef<AntiEntropy.Command> antiEntropy,
-      ActorRef<Enroller.Command> enroller,
+      Consumer<Enrolments.EnrolGained> enroller,
       ActorRef<Admission.Command> admission,
       Checkpoints checkpoints,
       TransferSettings settings,
       BooleanSupplier hasConsistentType,
       MarkPublisher marks,
-      Consumer<TransfersView> view) {
-
-    NodeRefs<VnodeProtocol.Command> allVnodes(ActorSystem<?> system) {
-      return NodeRefs.of(Vnodes.PATH, system, node.id(), vnodes);
-    }
-  }
+      Consumer<TransfersView> view) {}
 
   private final Dependencies dependencies;
   private final ActorRef<Command> self;
-  private final ActorRef<PartitionCleanup.Command> cleanup;
+  private final WorkerActor.Ref<CleanupRunner> cleanup;
   private final RunningTransfers<Child> running;
   private Outgoing outgoing = TransfersView.NONE.outgoing();
   private Optional<TransfersView> published = Optional.empty();
@@ -125,10 +118,7 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
             dependencies.settings().concurrentLimit(),
             dependencies.hasConsistentType(),
             new Children());
-    this.cleanup =
-        context.spawn(
-            PartitionCleanup.create(dependencies, view -> enqueue(() -> outgoing = view)),
-            "shedder");
+    this.cleanup = new WorkerActor.Ref<>(context.spawn(createCleanup(), "shedder"));
     setPaused(dependencies.checkpoints().isPaused());
     timers.startTimerWithFixedDelay(new CallbackDue(this::onTick), TICK);
   }
@@ -147,14 +137,14 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
   }
 
   private Behavior<Command> onRingChanged(RingChanged message) {
-    cleanup.tell(new PartitionCleanup.RingChanged(message.ring()));
+    cleanup.tellRing(message.ring());
     running.onRing(message.ring());
     return this;
   }
 
   private Behavior<Command> onPeersChanged(PeersChanged message) {
     peers = message.peers();
-    cleanup.tell(new PartitionCleanup.PeersChanged(peers));
+    cleanup.tellPeers(peers);
     running.all().forEach(each -> each.actor.tell(new PartitionTransfer.PeersChanged(peers)));
     return this;
   }
@@ -189,7 +179,7 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
   }
 
   private void setPaused(boolean paused) {
-    cleanup.tell(new PartitionCleanup.PausedChanged(paused));
+    cleanup.tell(runner -> runner.onPaused(paused));
     running.setPaused(paused);
   }
 
@@ -201,6 +191,14 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
   private Behavior<Command> onCallbackDue(CallbackDue message) {
     message.callback().run();
     return this;
+  }
+
+  private Behavior<WorkerActor.InputDue<CleanupRunner>> createCleanup() {
+    Consumer<Outgoing> view = now -> enqueue(() -> outgoing = now);
+    return WorkerActor.create(
+        new WorkerActor.Dependencies(
+            dependencies.node(), dependencies.vnodes(), dependencies.admission()),
+        host -> new CleanupRunner(host, dependencies.settings(), view));
   }
 
   private void onTick() {

@@ -20,8 +20,9 @@ import io.gramme.core.model.Value;
 import io.gramme.core.ring.Ring;
 import io.gramme.platform.admission.FreeAdmission;
 import io.gramme.platform.stats.NodeStats;
-import io.gramme.repair.scanning.PartitionScanner;
+import io.gramme.repair.WorkerActor;
 import io.gramme.repair.scanning.ScanPlan;
+import io.gramme.repair.scanning.ScanRunner;
 import io.gramme.replica.vnode.Fences;
 import io.gramme.replica.vnode.MemoryVnodes;
 import io.gramme.replica.vnode.TestNodes;
@@ -134,10 +135,9 @@ public abstract class TwoReplicasFixture {
   /** Starts a scanner of ann's partitions. */
   protected void startScanner(ScanPlan plan) {
     var dependencies =
-        new PartitionScanner.Dependencies(
-            ann, kit.spawn(FreeAdmission.create()), TIMEOUT, comparingNode);
-    kit.spawn(PartitionScanner.create(plan, dependencies))
-        .tell(new PartitionScanner.PartitionsChanged(ring().partitions()));
+        new WorkerActor.Dependencies(comparingNode, ann, kit.spawn(FreeAdmission.create()));
+    var scanner = WorkerActor.create(dependencies, host -> new ScanRunner(host, plan, TIMEOUT));
+    new WorkerActor.Ref<>(kit.spawn(scanner)).tellRing(ring());
   }
 
   protected static Ring ring() {

@@ -2,6 +2,7 @@ package io.gramme.repair.enrolment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.cluster.liveness.Peers;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
@@ -39,11 +40,16 @@ class EnrolmentsTest {
   private static final long TICK = Enrolments.TICK.toMillis();
 
   private final QueueHost host = new QueueHost(ANN, this::receive);
+  private final List<Set<Integer>> published = new ArrayList<>();
   private final Enrolments enrolments =
       new Enrolments(
           host,
           new Enrolments.Dependencies(
-              this::elapsedMillis, this::standing, this::lossCount, new ReplyTo<>(this::compare)),
+              this::elapsedMillis,
+              this::standing,
+              this::lossCount,
+              new ReplyTo<>(this::compare),
+              published::add),
           0);
   private final Map<Integer, Long> floors = new TreeMap<>();
   private final Map<Integer, Long> losses = new HashMap<>();
@@ -58,7 +64,7 @@ class EnrolmentsTest {
   @Test
   void doesNothingWithoutConsistentType() {
     enrolments.onRing(ring(4, ANN, BOB, CAT));
-    enrolments.onPeers(PROMISES.keySet());
+    reach(PROMISES.keySet());
     run(3 * WAIT);
     assertThat(questions).isEmpty();
     assertThat(enrolments.withoutVote()).isEmpty();
@@ -93,7 +99,7 @@ class EnrolmentsTest {
     Ring ring = ring(16, ANN, BOB, CAT, DAN, EVE);
     enrolments.onConsistentType();
     run(2 * WAIT);
-    enrolments.onPeers(PROMISES.keySet());
+    reach(PROMISES.keySet());
     enrolments.onRing(ring);
     run(WAIT);
     for (int partition = 0; partition < 16; partition++)
@@ -112,11 +118,11 @@ class EnrolmentsTest {
   @Test
   void waitsForEveryOtherReplica() {
     start(ring(1, ANN, BOB, CAT));
-    enrolments.onPeers(Set.of(CAT));
+    reach(Set.of(CAT));
     run(10 * WAIT);
     assertThat(asked).containsExactly(CAT);
     assertThat(floors).isEmpty();
-    enrolments.onPeers(Set.of(BOB, CAT));
+    reach(Set.of(BOB, CAT));
     run(EnrolmentRound.RETRY.toMillis());
     assertThat(floors).containsEntry(0, 7L);
   }
@@ -221,15 +227,36 @@ class EnrolmentsTest {
     assertThat(floors).containsEntry(0, 11L);
   }
 
+  @Test
+  void isActiveOnlyWithConsistentType() {
+    enrolments.onRing(ring(2, ANN, BOB));
+    assertThat(enrolments.isActive()).isFalse();
+    enrolments.onConsistentType();
+    assertThat(enrolments.isActive()).isTrue();
+  }
+
+  @Test
+  void publishesPartitionsWithoutVoteOnlyWhenTheyChange() {
+    start(ring(2, ANN, BOB));
+    run(2 * WAIT);
+    assertThat(published).containsExactly(Set.of(0, 1), Set.of());
+  }
+
+  private void reach(Set<NodeId> nodes) {
+    Map<NodeId, Peers.Peer> peers = new HashMap<>();
+    for (NodeId node : nodes) peers.put(node, new Peers.Peer(node, "", true));
+    enrolments.onPeers(new Peers(peers));
+  }
+
   private void start(Ring ring) {
     enrolments.onRing(ring);
-    enrolments.onPeers(PROMISES.keySet());
+    reach(PROMISES.keySet());
     enrolments.onConsistentType();
   }
 
   private void reportFences(Ring ring) {
     enrolments.onEnrolGained(
-        new Enroller.EnrolGained(0, ring.id(), new ReplyTo<>(done -> replies++)));
+        new Enrolments.EnrolGained(0, ring.id(), new ReplyTo<>(done -> replies++)));
   }
 
   private void startComparison(Ring ring) {

@@ -2,6 +2,7 @@ package io.gramme.repair.reaping;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.cluster.liveness.Peers;
 import io.gramme.config.NodeSettings.TombstoneSettings;
 import io.gramme.core.merkle.LeafEntry;
 import io.gramme.core.model.Blob;
@@ -40,22 +41,23 @@ class RunningReapsTest {
   private final QueueHost host = new QueueHost(ANN, this::findTombstones);
   private final List<RuntimeException> failures = new ArrayList<>();
   private final List<Integer> counted = new ArrayList<>();
+  private RunningReaps.Members members = members(count -> counted.add(count.partition()));
   private final RunningReaps reaps =
       new RunningReaps(
           host,
           new RunningReaps.Dependencies(
               new ReplyTo<>(command -> {}),
-              node -> true,
+              peers -> members,
               new TombstoneSettings(LONG, LONG, Duration.ofMillis(1), 16, 8),
               LONG,
-              failures::add),
-          members(count -> counted.add(count.partition())));
+              failures::add,
+              view -> {}));
   private final Ring ring = Ring.of(RingVersion.first(List.of(Member.of(ANN)), 2, 1));
 
   @Test
   void continuesOtherRoundsWhenOneThrows() {
     var failure = new IllegalStateException("planted");
-    reaps.onMembers(
+    changeMembers(
         members(
             count -> {
               if (count.partition() == 0) throw failure;
@@ -72,7 +74,7 @@ class RunningReapsTest {
   @Test
   void usesAddressesOfBeginningOfRound() {
     begin();
-    reaps.onMembers(members(count -> {}));
+    changeMembers(members(count -> {}));
     host.respond();
     assertThat(counted).containsExactly(0, 1);
   }
@@ -90,9 +92,10 @@ class RunningReapsTest {
   @CsvSource({"0, true", "1, true", "2, false"})
   void agreesOnMarkUnlessMemberHasLaterRing(long epochOfMember, boolean isAgreed) {
     List<ReapMarks.StoreMark> marks = new ArrayList<>();
-    reaps.onMembers(
+    changeMembers(
         new RunningReaps.Members(
             Set.of(ANN),
+            node -> true,
             RunningReapsTest::confirm,
             (to, it) -> it.replyTo().tell(new HintProtocol.HintsCounted(it.request(), to, 0)),
             (to, it) -> {
@@ -115,6 +118,11 @@ class RunningReapsTest {
     command.replyTo().tell(reply);
   }
 
+  private void changeMembers(RunningReaps.Members now) {
+    members = now;
+    reaps.onPeers(Peers.NONE);
+  }
+
   private void begin() {
     reaps.onRing(ring);
     reaps.onTick();
@@ -126,6 +134,10 @@ class RunningReapsTest {
 
   private static RunningReaps.Members members(Consumer<HintProtocol.CountHints> hints) {
     return new RunningReaps.Members(
-        Set.of(ANN), (to, command) -> {}, (to, count) -> hints.accept(count), (to, mark) -> {});
+        Set.of(ANN),
+        node -> true,
+        (to, command) -> {},
+        (to, count) -> hints.accept(count),
+        (to, mark) -> {});
   }
 }

@@ -24,7 +24,7 @@ import io.gramme.platform.admission.FreeAdmission;
 import io.gramme.repair.antientropy.AntiEntropy;
 import io.gramme.repair.antientropy.FilledReplicasFile;
 import io.gramme.repair.antientropy.LateRecords;
-import io.gramme.repair.enrolment.Enroller;
+import io.gramme.repair.enrolment.Enrolments;
 import io.gramme.repair.transfer.TransfersView.Phase;
 import io.gramme.replica.vnode.Fences;
 import io.gramme.replica.vnode.MemoryVnodes;
@@ -86,7 +86,7 @@ class TransfersTest {
   private final Map<Integer, TransferMark> marks = new ConcurrentHashMap<>();
   private final Set<Key> refused = ConcurrentHashMap.newKeySet();
   private final VerifiedReplicas verified = VerifiedReplicas.allVerified();
-  private final TestProbe<Enroller.Command> enroller = kit.createTestProbe();
+  private final TestProbe<Enrolments.EnrolGained> enroller = kit.createTestProbe();
   private final AtomicBoolean hasConsistentType = new AtomicBoolean();
   private final Fences fencesOfAnn = new Fences();
   private final Fences fencesOfBob = new Fences();
@@ -153,9 +153,9 @@ class TransfersTest {
     Ring joint = with(joining(2), TransferMark.READY);
     for (int p = 0; p < PARTITIONS; p++) fencesOfBob.adopt(p, joint.stamp(p));
     tell(joint);
-    var request = enroller.expectMessageClass(Enroller.EnrolGained.class);
+    var request = enroller.expectMessageClass(Enrolments.EnrolGained.class);
     assertThat(marks).doesNotContainValue(TransferMark.COMPLETE);
-    request.replyTo().tell(new Enroller.Enrolled());
+    request.replyTo().tell(new Enrolments.Enrolled());
     Awaitility.await().until(() -> marks.get(request.partition()) == TransferMark.COMPLETE);
   }
 
@@ -318,7 +318,7 @@ class TransfersTest {
                     TestNodes.of(ANN),
                     kit.spawn(rejecting()),
                     antiEntropy.narrow(),
-                    enroller.getRef(),
+                    enroller.getRef()::tell,
                     kit.spawn(FreeAdmission.create()),
                     checkpoints,
                     SETTINGS,

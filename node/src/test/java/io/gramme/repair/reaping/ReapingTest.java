@@ -15,6 +15,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
 import io.gramme.platform.admission.FreeAdmission;
+import io.gramme.repair.WorkerActor;
 import io.gramme.repair.antientropy.TwoReplicasFixture;
 import io.gramme.repair.scanning.ExpiryPlan;
 import io.gramme.replica.hints.HintBuffers;
@@ -30,7 +31,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-class TombstoneReaperTest extends TwoReplicasFixture {
+class ReapingTest extends TwoReplicasFixture {
 
   private final AtomicReference<TombstonesView> tombstones =
       new AtomicReference<>(TombstonesView.NONE);
@@ -84,22 +85,25 @@ class TombstoneReaperTest extends TwoReplicasFixture {
     setPeers(true);
     var expiry = new NodeSettings.ExpirySettings(Duration.ofSeconds(1), Duration.ZERO, 16);
     startScanner(new ExpiryPlan(expiry, () -> false));
-    var reaper =
-        kit.spawn(
-            TombstoneReaper.create(
-                new TombstoneReaper.Dependencies(
-                    TestNodes.of(ANN),
-                    ann,
-                    kit.spawn(hints(ANN, 0)),
-                    antiEntropy.narrow(),
-                    kit.system().ignoreRef(),
-                    kit.spawn(FreeAdmission.create()),
-                    new NodeSettings.TombstoneSettings(
-                        Duration.ofMillis(1), Duration.ofMillis(1), Duration.ofMillis(500), 16, 8),
-                    TIMEOUT,
-                    tombstones::set)));
-    reaper.tell(new TombstoneReaper.RingChanged(ring()));
-    reaper.tell(new TombstoneReaper.PeersChanged(peers(true)));
+    var reaps =
+        new RunningReaps.Dependencies(
+            antiEntropy.narrow(),
+            RunningReaps.Members.in(
+                kit.system(), ANN, ann, kit.spawn(hints(ANN, 0)), kit.system().ignoreRef()),
+            new NodeSettings.TombstoneSettings(
+                Duration.ofMillis(1), Duration.ofMillis(1), Duration.ofMillis(500), 16, 8),
+            TIMEOUT,
+            e -> {
+              throw e;
+            },
+            tombstones::set);
+    var actor =
+        WorkerActor.create(
+            new WorkerActor.Dependencies(TestNodes.of(ANN), ann, kit.spawn(FreeAdmission.create())),
+            host -> new RunningReaps(host, reaps));
+    var reaper = new WorkerActor.Ref<>(kit.spawn(actor));
+    reaper.tellRing(ring());
+    reaper.tellPeers(peers(true));
   }
 
   private static Behavior<HintProtocol.Command> hints(NodeId node, long count) {

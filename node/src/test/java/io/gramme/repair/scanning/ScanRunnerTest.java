@@ -5,26 +5,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.FastTicks;
 import io.gramme.config.NodeSettings.ExpirySettings;
 import io.gramme.core.causality.HybridClock;
+import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingVersion;
 import io.gramme.platform.admission.Admission;
 import io.gramme.platform.admission.WorkKind;
 import io.gramme.platform.stats.NodeStats;
+import io.gramme.repair.WorkerActor;
 import io.gramme.replica.vnode.MaintenanceProtocol.Expire;
 import io.gramme.replica.vnode.MaintenanceProtocol.Expired;
 import io.gramme.replica.vnode.ThisNode;
 import io.gramme.replica.vnode.VnodeProtocol;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A scanner with an {@link ExpiryPlan}, and probes for the vnodes and admission control. */
-class PartitionScannerTest {
+class ScanRunnerTest {
 
   private static final NodeId ANN = new NodeId("ann");
   private static final long NOW = 1_000_000;
@@ -50,13 +54,13 @@ class PartitionScannerTest {
             () -> 1,
             new NodeStats(0, Duration.ofDays(1)));
     var settings = new ExpirySettings(Duration.ofMillis(1), Duration.ofMillis(MARGIN), SLICE);
-    ActorRef<PartitionScanner.Command> scanner =
-        kit.spawn(
-            PartitionScanner.create(
-                new ExpiryPlan(settings, isClockUncertain::get),
-                new PartitionScanner.Dependencies(
-                    vnodes.getRef(), admission.getRef(), Duration.ofSeconds(30), node)));
-    scanner.tell(new PartitionScanner.PartitionsChanged(4));
+    var plan = new ExpiryPlan(settings, isClockUncertain::get);
+    var scanner =
+        WorkerActor.create(
+            new WorkerActor.Dependencies(node, vnodes.getRef(), admission.getRef()),
+            host -> new ScanRunner(host, plan, Duration.ofSeconds(30)));
+    new WorkerActor.Ref<>(kit.spawn(scanner))
+        .tellRing(Ring.of(RingVersion.first(List.of(Member.of(ANN)), 4, 1)));
   }
 
   @BeforeAll
