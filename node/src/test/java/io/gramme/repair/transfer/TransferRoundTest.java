@@ -113,6 +113,20 @@ class TransferRoundTest {
   }
 
   @Test
+  void ignoresPageOfEarlierFetch() {
+    long earlier = fetching();
+    step = step.next().onFailed(earlier, "no answer").next().onTimer();
+    fetching();
+    assertThat(step.next().onStored(earlier, REST).effects()).isEmpty();
+  }
+
+  @Test
+  void skipsSourceThatBecameUnreachableBeforeGrant() {
+    step = step.next().onReachable(Set.of(BOB)).next().onFetchGranted();
+    assertThat(step.effects()).containsExactly(new Fetch(1, BOB, Blob.EMPTY));
+  }
+
+  @Test
   void doublesBackoffAfterEachFailure() {
     for (long factor : List.of(1, 2, 4, 8, 16, 32, 32)) {
       long number = fetching();

@@ -26,6 +26,9 @@ import java.util.stream.Collectors;
  * A transfer on one thread, from one seed. Three nodes store a partition and a fourth gains it.
  * Coordinators with an old ring write to two of the three. Messages are lost, repeated and late,
  * and every node crashes.
+ *
+ * <p>It finds two faults that the 70 histories of {@code ClusterSimulationTest} miss: a lost mark
+ * COMPLETE that is not published again, and a fetch that begins without a reachable source.
  */
 final class TransferSimulation implements TransferEffect.Shell {
 
