@@ -52,6 +52,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -93,8 +94,15 @@ public record Gramme(
    * @param in the standard input
    * @param out the standard output, for values byte by byte
    * @param screen which streams go to a terminal
+   * @param pauses the way to wait
    */
-  record Streams(InputStream in, OutputStream out, Console.Screen screen) {}
+  record Streams(
+      InputStream in, OutputStream out, Console.Screen screen, Consumer<Duration> pauses) {
+
+    Streams(InputStream in, OutputStream out, Console.Screen screen) {
+      this(in, out, screen, Console::sleep);
+    }
+  }
 
   /** A program without input and without a terminal. */
   public Gramme(NodeClient client, String defaultNode) {
@@ -201,7 +209,13 @@ public record Gramme(
   }
 
   private Console console(CommandLine line) {
-    return new Console(line.getOut(), line.getErr(), streams.out(), streams.in(), streams.screen());
+    return new Console(
+        line.getOut(),
+        line.getErr(),
+        streams.out(),
+        streams.in(),
+        streams.screen(),
+        streams.pauses());
   }
 
   /** Creates the commands one after another, until the caller has found the one that it needs. */

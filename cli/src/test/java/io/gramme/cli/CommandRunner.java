@@ -8,8 +8,10 @@ import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import picocli.CommandLine;
 
 /** Runs commands and records their output. */
@@ -20,6 +22,7 @@ public final class CommandRunner {
   final StringWriter err = new StringWriter();
 
   private byte[] input = {};
+  private Consumer<Duration> pauses = Console::sleep;
 
   /** Returns a runner for a ring of two members, see {@link RecordedNodes#setTwoMembers}. */
   public static CommandRunner withTwoMembers() {
@@ -34,10 +37,16 @@ public final class CommandRunner {
     return this;
   }
 
+  /** Passes each pause of a command to a consumer, and does not wait. */
+  public CommandRunner withPauses(Consumer<Duration> consumer) {
+    pauses = consumer;
+    return this;
+  }
+
   /** Runs a command and returns its exit code. */
   public int run(String... arguments) {
     Gramme.Streams streams =
-        new Gramme.Streams(new ByteArrayInputStream(input), bytes, Console.Screen.NONE);
+        new Gramme.Streams(new ByteArrayInputStream(input), bytes, Console.Screen.NONE, pauses);
     CommandLine line = new Gramme(nodes, "h1:8098", Map.of(), streams).commandLine();
     line.setOut(new PrintWriter(new OutputStreamWriter(bytes, StandardCharsets.UTF_8), true));
     line.setErr(new PrintWriter(err, true));

@@ -59,7 +59,7 @@ class OutcomesTest {
   @ParameterizedTest
   @MethodSource("commands")
   void returnsThreeWhenNodeIsUnavailable(String command) throws IOException {
-    runner.nodes.rejectAll(503, "too busy");
+    runner.withPauses(time -> {}).nodes.rejectAll(503, "too busy");
     assertOutcome(command, 3, "too busy");
   }
 

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeResponse.Exit;
+import io.gramme.cli.session.Retries;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.ProgressMeter;
 import io.gramme.core.model.Excerpt;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.hc.core5.http.HttpStatus;
@@ -18,11 +18,6 @@ import org.apache.hc.core5.http.HttpStatus;
  * page. Used once.
  */
 final class Emptying {
-
-  /** The pauses last 19 seconds in all, in which a ring notices that a member has failed. */
-  private static final int ATTEMPTS = 20;
-
-  private static final Duration PAUSE_STEP = Duration.ofMillis(100);
 
   private final BatchRequests batches;
   private final Console console;
@@ -80,9 +75,10 @@ final class Emptying {
       for (int i = 0; i < results.size(); i++) {
         if (results.get(i).path("status").asInt() == HttpStatus.SC_PRECONDITION_FAILED)
           differing.add(left.get(i).get("key"));
-        else if (!hasEnded(results.get(i), failures + 1 < ATTEMPTS)) again.add(left.get(i));
+        else if (!hasEnded(results.get(i), failures + 1 < Retries.LONG.attempts()))
+          again.add(left.get(i));
       }
-      if (!again.isEmpty()) console.pause(PAUSE_STEP.multipliedBy(++failures));
+      if (!again.isEmpty()) console.pause(Retries.LONG.pauseAfter(++failures));
       again.addAll(left.subList(results.size(), left.size()));
       left = again;
     }

@@ -1,6 +1,7 @@
 package io.gramme.cli.records;
 
 import io.gramme.cli.session.NodeResponse;
+import io.gramme.cli.session.Retries;
 import io.gramme.cli.terminal.Console;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -38,6 +39,7 @@ public final class RingRetries {
    */
   <T> T of(Supplier<T> request, Predicate<T> isTemporary, Function<T, NodeResponse> response) {
     return retries.of(
+        console,
         request,
         result -> {
           if (!isTemporary.test(result)) return false;

@@ -3,11 +3,12 @@ package io.gramme.cli.riak;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
-import io.gramme.cli.records.Retries;
 import io.gramme.cli.session.Credentials;
 import io.gramme.cli.session.NodeResponse.Exit;
+import io.gramme.cli.session.Retries;
 import io.gramme.cli.session.ServerTrust;
 import io.gramme.cli.session.StoppedException;
+import io.gramme.cli.terminal.Console;
 import io.gramme.pb.frame.Code;
 import java.io.IOException;
 import java.net.ProtocolException;
@@ -53,12 +54,14 @@ final class RiakClient implements AutoCloseable {
   }
 
   private final RiakOptions options;
+  private final Console console;
   private final Optional<SSLContext> encryption;
   private final Optional<Credentials> user;
   private final Queue<RiakConnection> idle = new ConcurrentLinkedQueue<>();
 
-  RiakClient(RiakOptions options) {
+  RiakClient(RiakOptions options, Console console) {
     this.options = options;
+    this.console = console;
     this.encryption = options.ca().map(ServerTrust::ofAuthorities);
     if (options.user().isPresent() && options.passwordFile().isEmpty() && System.console() == null)
       throw new IllegalArgumentException(
@@ -91,7 +94,7 @@ final class RiakClient implements AutoCloseable {
 
   /** Runs an exchange that can be repeated. It throws like {@link #call}. */
   <T> T repeat(Exchange<T> exchange) {
-    return RETRIES.of(() -> attempt(exchange), Attempt::isTemporary).result().get();
+    return RETRIES.of(console, () -> attempt(exchange), Attempt::isTemporary).result().get();
   }
 
   /** After an error, the connection can have unread frames of a stream, so it is not used again. */

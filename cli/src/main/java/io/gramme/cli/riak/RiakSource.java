@@ -50,7 +50,7 @@ public final class RiakSource implements LiveSource {
     this.options = options;
     this.folder = folder;
     this.meter = console.meter();
-    this.client = new RiakClient(options);
+    this.client = new RiakClient(options, console);
     this.lists = new RiakLists(client);
     this.keys = new RiakKeys(client);
   }

@@ -28,11 +28,6 @@ public final class FailoverSession {
   /** The shortest time between two requests without news. Earlier versions do not wait. */
   private static final Duration MIN_INTERVAL = Duration.ofMillis(250);
 
-  private static final Duration PAUSE_STEP = Duration.ofMillis(100);
-
-  /** The pauses last 19 seconds in all, in which a ring notices that a member has failed. */
-  private static final int ATTEMPTS = 20;
-
   /** Only its own node accepts an operator without a user, and a member can have other names. */
   private static final Set<Integer> NOT_ADMITTED =
       Set.of(
@@ -69,9 +64,11 @@ public final class FailoverSession {
         onResponse(node);
         return response;
       }
-      boolean isLast = !isEndless && attempt == ATTEMPTS || Thread.currentThread().isInterrupted();
+      boolean isLast =
+          !isEndless && attempt == Retries.LONG.attempts()
+              || Thread.currentThread().isInterrupted();
       if (isLast || !movesOn(node, response)) return response;
-      first.console().pause(PAUSE_STEP.multipliedBy(Math.min(attempt, ATTEMPTS)));
+      first.console().pause(Retries.LONG.pauseAfter(attempt));
     }
   }
 

@@ -10,6 +10,7 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 /**
  * The input and output of a command.
@@ -19,9 +20,15 @@ import java.time.Duration;
  * @param raw the stream below {@code out}, for values byte by byte
  * @param in the standard input
  * @param screen which streams go to a terminal
+ * @param pauses the way to wait, which is {@link #sleep} outside tests
  */
 public record Console(
-    PrintWriter out, PrintWriter err, OutputStream raw, InputStream in, Screen screen) {
+    PrintWriter out,
+    PrintWriter err,
+    OutputStream raw,
+    InputStream in,
+    Screen screen,
+    Consumer<Duration> pauses) {
 
   private static final String HOME_AND_CLEAR = "\033[H\033[2J";
   private static final String CLEAR_LINE = "\r\033[K";
@@ -41,6 +48,11 @@ public record Console(
     public static Screen parse(String terminals) {
       return new Screen(terminals.contains("out"), terminals.contains("err"));
     }
+  }
+
+  public Console(
+      PrintWriter out, PrintWriter err, OutputStream raw, InputStream in, Screen screen) {
+    this(out, err, raw, in, screen, Console::sleep);
   }
 
   /** Returns a console without input that discards its output. */
@@ -131,8 +143,12 @@ public record Console(
     }
   }
 
-  /** Waits for this time, or until the thread is interrupted. */
   public void pause(Duration time) {
+    pauses.accept(time);
+  }
+
+  /** Waits for this time, or until the thread is interrupted. */
+  public static void sleep(Duration time) {
     try {
       Thread.sleep(time.toMillis());
     } catch (InterruptedException e) {

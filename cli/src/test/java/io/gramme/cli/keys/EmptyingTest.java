@@ -3,10 +3,14 @@ package io.gramme.cli.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.cli.CommandRunner;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code empty} when the second of two deletes does not succeed. */
+/** {@code empty} when a delete does not succeed. */
 class EmptyingTest {
 
   private static final String BUCKET = " h1:8098/types/default/buckets/b/";
@@ -20,11 +24,7 @@ class EmptyingTest {
     "500, The key bob cannot be deleted"
   })
   void failsAndKeepsPropertiesUnlessEveryKeyIsDeleted(int status, String reason) {
-    String list = "GET" + BUCKET + "index/%24bucket/_?r=quorum&quorum=true&";
-    respond(list + "count=true&encoded=true&max_results=10000", "{'count':2}");
-    respond(
-        list + "values=true&encoded=true&max_results=1000",
-        "{'results':[{'key':'ann','context':'a'},{'key':'bob','context':'b'}]}");
+    listTwoKeys();
     respond(
         "POST" + BUCKET + "batch?encoded=true&pr=quorum",
         "{'results':[{'key':'ann','status':204},{'key':'bob','status':" + status + "}]}");
@@ -39,6 +39,27 @@ class EmptyingTest {
         .anyMatch(
             it -> it.endsWith("\"context\":\"b\",\"delete\":true,\"if_not_modified\":\"b\"}]}"))
         .noneMatch(it -> it.startsWith("DELETE"));
+  }
+
+  @Test
+  void repeatsUnavailableDeletesForNineteenSeconds() {
+    listTwoKeys();
+    respond(
+        "POST" + BUCKET + "batch?encoded=true&pr=quorum",
+        "{'results':[{'key':'ann','status':503},{'key':'bob','status':503}]}");
+    List<Duration> pauses = new ArrayList<>();
+
+    assertThat(runner.withPauses(pauses::add).run("empty", "b", "--yes")).isEqualTo(3);
+    assertThat(runner.err()).contains("The key ann cannot be deleted");
+    assertThat(pauses.stream().reduce(Duration::plus)).contains(Duration.ofSeconds(19));
+  }
+
+  private void listTwoKeys() {
+    String list = "GET" + BUCKET + "index/%24bucket/_?r=quorum&quorum=true&";
+    respond(list + "count=true&encoded=true&max_results=10000", "{'count':2}");
+    respond(
+        list + "values=true&encoded=true&max_results=1000",
+        "{'results':[{'key':'ann','context':'a'},{'key':'bob','context':'b'}]}");
   }
 
   private void respond(String request, String json) {

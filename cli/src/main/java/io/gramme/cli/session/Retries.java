@@ -1,7 +1,7 @@
-package io.gramme.cli.records;
+package io.gramme.cli.session;
 
+import io.gramme.cli.terminal.Console;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -14,16 +14,21 @@ import java.util.function.Supplier;
 public record Retries(int attempts, Duration pause) {
 
   /** Waits for 19 seconds in all, in which a ring notices that a member has failed. */
-  static final Retries LONG = new Retries(20, Duration.ofMillis(100));
+  public static final Retries LONG = new Retries(20, Duration.ofMillis(100));
 
   /** Returns the first result that is not temporary, or the last one. */
-  public <T> T of(Supplier<T> request, Predicate<T> isTemporary) {
+  public <T> T of(Console console, Supplier<T> request, Predicate<T> isTemporary) {
     T result = request.get();
     for (int attempt = 1; attempt < attempts && isTemporary.test(result); attempt++) {
-      LockSupport.parkNanos(pause.toNanos() * attempt);
+      console.pause(pauseAfter(attempt));
       if (Thread.currentThread().isInterrupted()) break;
       result = request.get();
     }
     return result;
+  }
+
+  /** The pause after an attempt, counted from 1. It grows no further after the last one. */
+  public Duration pauseAfter(int attempt) {
+    return pause.multipliedBy(Math.min(attempt, attempts));
   }
 }
