@@ -18,8 +18,8 @@
          nodes and folders, and asserts no response time. One whose clients or nodes keep two cores busy is quicker alone. -->
     <test.paired>
       BackupTest, ClosedRingTest, ConsistentKeysTest, ContractTest, DistributionTest, ForegroundNodeTest, LauncherTest,
-      LongSimulationTest, MovedNodesTest, PreparedStartTest, RandomRequestsTest, ReadmeTest, RedisLauncherTest, SettingsTest,
-      ShortTimersSuite, ThreeNodesSuite
+      LongSimulationTest, MovedNodesTest, PreparedStartTest, RandomRequestsTest, RedisLauncherTest, SettingsTest,
+      ShortTimersSuite, ThreeNodesSuite, WholeManualSuite
     </test.paired>
     <!-- These classes share a ring with others, and run as a part of their suite. -->
     <test.in-suites>
@@ -27,7 +27,10 @@
       JoiningNodeTest, LostMemberTest, MergingTypesTest, MonitoringTest, NoRiakSuiteTest, NodeLossTest, OperatorsPageTest,
       OutdatedDiskTest, OverviewTest, PartitionTest, RandomPropertiesTest, RecordsOnFiveNodesTest, ReplacementTest,
       RollingRestartTest, SessionsOnFiveNodesTest, UnreachableReplicaTest, WatchTest, WholeClusterRestartTest, WipedDiskTest,
-      ZoneLossTest
+      ZoneLossTest,
+      ManualChangeFeedTest, ManualClientsTest, ManualConsistentTypesTest, ManualCoverageTest, ManualImportExportTest,
+      ManualIndexesTest, ManualInstallTest, ManualJavaClientTest, ManualKeysTest, ManualMeasuringTest, ManualRingLabTest,
+      ManualSessionsTest, ManualTestingTest, ManualTourOfDataTest, ManualTourOfRingTest, ReadmeTest
     </test.in-suites>
   </properties>
 

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /**
  * Runs the commands of the documentation on one development cluster, and records which of them ran.
  */
-final class DocumentationRun {
+final class DocumentationRun implements AutoCloseable {
 
   /** The time to start three nodes on a busy machine, which exceeds the default of the script. */
   private static final int MAX_STARTS = 2;
@@ -61,7 +61,8 @@ final class DocumentationRun {
   }
 
   /** Stops all nodes. */
-  void end() {
+  @Override
+  public void close() {
     shell.type("scripts/dev-cluster wipe");
     shell.endAll();
   }

@@ -68,7 +68,8 @@ class SuitesTest {
                 ResponseTimesSuite.class,
                 RingChangesSuite.class,
                 ShortTimersSuite.class,
-                ThreeNodesSuite.class)
+                ThreeNodesSuite.class,
+                WholeManualSuite.class)
             .flatMap(suite -> Stream.of(suite.getAnnotation(SelectClasses.class).value()))
             .map(Class::getSimpleName)
             .toList();
