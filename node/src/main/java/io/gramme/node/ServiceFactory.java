@@ -12,6 +12,7 @@ import io.gramme.service.NodeView;
 import io.gramme.service.backup.BackupService;
 import io.gramme.service.backup.Backups;
 import io.gramme.service.backup.ConditionalWrites;
+import io.gramme.service.backup.CountedImport;
 import io.gramme.service.backup.RecordImport;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.data.CoordinatedKeyValue;
@@ -182,15 +183,16 @@ final class ServiceFactory {
             backup.bytesPerSecond(),
             settings.repair().tombstones().grace()),
         view,
-        new RecordImport(
+        new CountedImport(
+            new RecordImport(
                 view,
                 actors.coordinators(),
                 actors.hints(),
                 actors.admission(),
                 buckets(),
                 new ConditionalWrites(keyValue())::write,
-                system)
-            ::take);
+                system),
+            node.stats().history()));
   }
 
   Admin admin() {

@@ -21,10 +21,12 @@ public final class History {
   private long lastReads;
   private long lastWrites;
   private long lastErrors;
+  private long imported;
 
   /**
    * One step.
    *
+   * @param writesPerSecond the writes of clients, and imported records
    * @param errorsPerSecond see {@link FailedRequests}
    * @param readP99Micros 0 without reads
    * @param writeP99Micros 0 without writes
@@ -43,6 +45,11 @@ public final class History {
     lastNanos = nowNanos;
   }
 
+  /** Counts records that an import has stored as writes of the current step. */
+  public synchronized void countImported(int records) {
+    imported += records;
+  }
+
   /** Adds a point if a step has passed. After a pause of the process, the missed steps are 0. */
   synchronized void sample(Latency reads, Latency writes, long errors, long nowNanos) {
     long passed = nowNanos - lastNanos;
@@ -51,7 +58,7 @@ public final class History {
       add(Point.NONE);
     double seconds = passed / NANOS_PER_SECOND;
     long readTotal = reads.total();
-    long writeTotal = writes.total();
+    long writeTotal = writes.total() + imported;
     add(
         new Point(
             (readTotal - lastReads) / seconds,

@@ -32,6 +32,16 @@ class HistoryTest {
   }
 
   @Test
+  void countsImportedRecordsAsWritesOfOneStep() {
+    stats.history().countImported(500);
+    stats.sample(5 * SECOND);
+    stats.sample(10 * SECOND);
+    assertThat(stats.history().points())
+        .extracting(History.Point::writesPerSecond)
+        .containsExactly(100.0, 0.0);
+  }
+
+  @Test
   void missedStepsAreZero() {
     read(60);
     stats.sample(15 * SECOND);
