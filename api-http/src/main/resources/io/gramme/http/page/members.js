@@ -43,7 +43,7 @@ export function Members({ members, now, chosen, search, update }) {
                    ) => update({ search: event.currentTarget.value })} />
           </th>
           <th scope="col">State</th>
-          <th scope="col" class="number">Partitions</th>
+          <th scope="col" class="number">Partitions owned</th>
           <th scope="col" class="number">Disk</th>
           <th scope="col" class="number">CPU</th>
           <th scope="col" class="number">Heap</th>
@@ -64,6 +64,19 @@ export function Members({ members, now, chosen, search, update }) {
     </table>
     ${!found.length && html`<p class="note">No member contains “${search}”.</p>`}
     ${found.length > MAX_ROWS && html`<p class="note">${MAX_ROWS} of ${found.length} members are shown. Find the others by name.</p>`}`;
+}
+
+/** Says that members store more partitions than they own. @param {{ overview: Overview }} props */
+export function Ownership({ overview: { ring, members, transfers } }) {
+  if (!ring || ring.replicas < 2 || members.length < 2) return null;
+  const hasAllEverywhere =
+    members.length <= ring.replicas &&
+    members.every((member) => member.partitions > 0) &&
+    !transfers.moves.length;
+  const stored = hasAllEverywhere
+    ? `Each member stores all ${ring.partitions} partitions.`
+    : 'Members also store replicas of the partitions that others own.';
+  return html`<p class="ownership"><small>The owner of a partition is its first replica. ${stored}</small></p>`;
 }
 
 /** @param {Member} member @param {string} search */
@@ -93,7 +106,7 @@ function Row({ member, now, color, isChosen, choose }) {
         ${member.pb_port !== undefined && html`<small class="port">${protobufPort(member)}</small>`}
       </th>
       <td class=${`state ${member.state.replace(' ', '-')}`}>${member.state}</td>
-      <td data-label="Partitions" class="number">
+      <td data-label="Partitions owned" class="number">
         ${member.partitions} <small>ideal ${short(member.partitions_ideal)}</small>
       </td>
       <td data-label="Disk" class="number">

@@ -3,7 +3,7 @@
 import { Charts } from './charts.js';
 import { followAddress } from './data.js';
 import { html, render } from './html.js';
-import { Members, pageOf } from './members.js';
+import { Members, Ownership, pageOf } from './members.js';
 import { reasonOf } from './requests.js';
 import { Ring } from './ring.js';
 import { Backups, Imports, IndexBuilds, Transfers } from './transfers.js';
@@ -128,6 +128,7 @@ function Cluster({ overview, chosen, search }) {
       ${overview.ring && html`<${Ring} ring=${overview.ring} overview=${overview} chosen=${chosen} />`}
       <div>
         <${Members} members=${overview.members} now=${overview.time_millis} chosen=${chosen} search=${search} update=${update} />
+        <${Ownership} overview=${overview} />
         <${Transfers} ...${overview.transfers} />
         <${Backups} backups=${overview.backups} />
         <${Imports} imports=${overview.imports} />

@@ -23,7 +23,7 @@ export function Ring({ ring, overview, chosen }) {
   const classes = (member) => `${color(member)} ${chosen && chosen !== member ? 'dim' : ''}`;
   return html`
     <svg class=${`ring ${ring.partitions > MAX_OUTLINED ? 'large' : ''}`} viewBox="-160 -160 320 320" role="img"
-         aria-label=${`The ring: ${ring.replicas_up} of ${ring.replicas} replicas of every key are up, ${partitions}`}>
+         aria-label=${`The ring: ${ring.replicas_up} of ${ring.replicas} replicas of every partition are up, ${partitions}`}>
       ${ring.owners.map(
         (owner, i) => html`
         <path class=${`${classes(owner)} ${down.has(owner) ? 'down' : ''}`} d=${sector(i, ring.partitions, INNER, OUTER)}>
@@ -37,7 +37,7 @@ export function Ring({ ring, overview, chosen }) {
         </path>`,
       )}
       <text class="figure" y="0">${ring.replicas_up} of ${ring.replicas}</text>
-      <text y="24">replicas up for every key</text>
+      <text y="24">replicas up per partition</text>
       <text class="quiet" y="44">${partitions}</text>
     </svg>`;
 }
