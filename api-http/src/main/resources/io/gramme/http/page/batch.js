@@ -1,6 +1,6 @@
 /** Reads and writes keys through batches, whose JSON has all that a value stores. */
 import { elements, fields } from './json.js';
-import { bucketPath, explained, Failure, read, sending } from './requests.js';
+import { bucketPath, explained, read, sending, unconfirmed } from './requests.js';
 
 /** @typedef {import('./address.js').Address} Address */
 /** @typedef {Sibling & { text: string }} StoredSibling - with its value as text, in which numbers have all their digits */
@@ -51,13 +51,7 @@ export async function write(address, context, change) {
     if (error && status !== 412) throw explained({ status, error, reason }, permission);
     return status !== 412;
   } catch (failure) {
-    if (!(failure instanceof Failure) || (failure.status > 0 && failure.status < 500))
-      throw failure;
-    throw new Failure(
-      'The change is not confirmed, and may be stored. Try again.',
-      failure.status,
-      failure.detail,
-    );
+    throw unconfirmed(failure, 'Try again.');
   }
 }
 

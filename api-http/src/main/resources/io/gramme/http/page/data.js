@@ -1,11 +1,14 @@
 /** The part of the page for developers: loads the view that the address after `#` selects. */
 import { readPermissions } from './action.js';
 import { link, open, parse } from './address.js';
+import { Buckets } from './buckets.js';
 import { changesView } from './changes.js';
 import { Editor } from './editor.js';
+import { Expiry } from './expiry.js';
 import { html } from './html.js';
 import { Indexes } from './indexes.js';
 import { keysView } from './keys.js';
+import { MapEditor } from './maps.js';
 import { label } from './names.js';
 import { Failed, Field, listed, submitted } from './parts.js';
 import { PropertyList, readProperties } from './properties.js';
@@ -72,7 +75,13 @@ async function viewOf(hash, overview, number) {
       </div>
       <div class="view">${bucket && !key && html`<${Tabs} address=${address} />`}${main}</div>
       <aside>
-        ${properties && html`<${PropertyList} title=${bucket ? 'Bucket properties' : 'Type properties'} properties=${properties} members=${overview?.members.length} />`}
+        ${
+          properties &&
+          html`
+          <${PropertyList} title=${bucket ? 'Bucket properties' : 'Type properties'} properties=${properties} members=${overview?.members.length}>
+            ${bucket && !key && html`<${Expiry} address=${address} may=${may} />`}
+          </${PropertyList}>`
+        }
         ${bucket && !key && hasValues(properties) && html`<${Indexes} address=${address} />`}
         <${GoTo} address=${address} />
       </aside>
@@ -90,21 +99,26 @@ function hasValues(properties) {
   return properties instanceof Map && !properties.has('gramme_datatype');
 }
 
+/** Null for the data types that the page cannot create. @param {import('./properties.js').Properties | Failure} properties */
+function editorFor(properties) {
+  if (properties instanceof Failure || hasValues(properties)) return Editor;
+  return properties.get('datatype') === '"map"' ? MapEditor : null;
+}
+
 /** @param {Address} address @param {import('./action.js').May} may @param {Overview | null} overview */
 async function partsOf(address, may, overview) {
   if (!address.type)
     return { main: await typesView(address, overview?.members.length), properties: undefined };
   const properties = await readProperties(address);
   const commandLine = overview?.command_line ?? 'gramme';
-  const create =
-    (properties instanceof Failure || hasValues(properties)) &&
-    html`<${Editor} address=${address} may=${may} />`;
+  const editor = editorFor(properties);
+  const create = editor && html`<${editor} address=${address} may=${may} />`;
   const view = () => {
     if (address.key) return valueView(address, may, create);
     if (address.tab === 'index') return queryView(address, may);
     if (address.tab === 'changes') return changesView(address, may, commandLine);
     if (address.bucket) return keysView(address, may).then((keys) => [create, keys]);
-    return listed(address, 'buckets').then((list) => html`<h2>Buckets</h2>${list}`);
+    return listed(address, 'buckets', Buckets).then((list) => html`<h2>Buckets</h2>${list}`);
   };
   return { main: await view(), properties };
 }

@@ -4,7 +4,7 @@ import { fields } from './json.js';
 import { count } from './words.js';
 
 const MAX_ITEMS = 500; // of one set or map
-const FIELD = /^(.*)_([a-z]+)$/s;
+export const FIELD = /^(.*)_([a-z]+)$/s;
 
 /** @param {{ json: string }} props - the document of a data type */
 export function DataType({ json }) {

@@ -2,9 +2,10 @@
 import { Action } from './action.js';
 import { open } from './address.js';
 import { kept, readOne, write } from './batch.js';
+import { Code, requireJson } from './code.js';
 import { JSON_TYPE } from './content.js';
 import { html } from './html.js';
-import { formatted, isJson } from './json.js';
+import { formatted } from './json.js';
 import { typed } from './names.js';
 import { redisKind } from './redis.js';
 import { Failure } from './requests.js';
@@ -38,8 +39,13 @@ function readable({ deleted, content_type: type, value_encoding: encoding, text 
   if (deleted) return '(deleted)';
   if (redisKind(type)) return `(a Redis ${redisKind(type)})`;
   if (encoding === 'base64') return '(bytes that are no text)';
-  const lines = encoding === 'json' ? formatted(text, MAX_FORMATTED) : text;
-  return lines.length > MAX_FORMATTED ? text : lines;
+  return encoding === 'json' ? indented(text) : text;
+}
+
+/** @param {string} json */
+export function indented(json) {
+  const lines = formatted(json, MAX_FORMATTED);
+  return lines.length > MAX_FORMATTED ? json : lines;
 }
 
 /** @param {Props} props @param {object} change */
@@ -93,15 +99,20 @@ export class Editor extends Component {
     this.forceUpdate();
   };
 
-  save = async () => {
+  /** The address that a save changes. Throws a `Failure`. */
+  target() {
     const { type, bucket, key = typed(this.key) } = this.props.address;
-    const address = { type, bucket, key };
     if (!key) throw new Failure('Enter a key.');
+    return { type, bucket, key };
+  }
+
+  save = async () => {
+    const address = this.target();
     // After a conflict, the original is the value of the other client.
     if (redisKind(this.contentType.trim()) || redisKind(this.original?.sibling.content_type))
       throw new Failure(OF_REDIS);
-    if (JSON_TYPE.test(this.contentType) && !isJson(this.text))
-      throw new Failure('The text is not valid JSON. Correct it, or change the content type.');
+    if (JSON_TYPE.test(this.contentType))
+      requireJson(this.text, 'Correct it, or change the content type.');
     if (await write(address, this.seen, this.change())) return open(address);
     this.conflict = await readOne(address);
     const values = this.conflict.siblings.filter((each) => !each.deleted);
@@ -141,6 +152,15 @@ export class Editor extends Component {
     };
   }
 
+  inputs() {
+    return html`
+      <label>Content type<input name="Content type" ...${this.bound('contentType')} /></label>
+      <div class="texts">
+        <${Code} isJson=${JSON_TYPE.test(this.contentType)} ...${this.bound('text')} />
+        ${this.conflict && html`<${Conflict} siblings=${this.conflict.siblings} />`}
+      </div>`;
+  }
+
   render() {
     const { address, may, context, tag } = this.props;
     const title = context ? 'Edit' : address.key ? 'Create' : 'New key';
@@ -149,11 +169,7 @@ export class Editor extends Component {
     return html`
       <section class="editor" aria-label=${title}>
         ${!address.key && html`<label>Key<input name="Name" ...${this.bound('key')} /></label>`}
-        <label>Content type<input name="Content type" ...${this.bound('contentType')} /></label>
-        <div class="texts">
-          <label>Your text<textarea name="Value" rows="12" ...${this.bound('text')} /></label>
-          ${this.conflict && html`<${Conflict} siblings=${this.conflict.siblings} />`}
-        </div>
+        ${this.inputs()}
         ${tag && html`<small>Your text replaces all siblings.</small>`}
         <div class="actions">
           <${Action} key=${this.seen} title=${this.conflict ? 'Replace it with my text' : 'Save'} may=${may} needs="put" run=${this.save} />

@@ -19,18 +19,23 @@ async function readIndexes(address) {
   return JSON.parse(await read(`${bucketPath(address)}/indexes`, 'get_bucket')).indexes;
 }
 
+/** The number of keys in words. Throws a `Failure`. @param {Address} address */
+export async function countKeys(address) {
+  const path = `${bucketPath(address)}/index/$bucket/_?count=true&quorum=true&max_results=${MAX_COUNT + 1}`;
+  const keys = JSON.parse(await read(path, 'index')).count;
+  return `${keys > MAX_COUNT ? 'more than ' : ''}${count(Math.min(keys, MAX_COUNT), 'key')}`;
+}
+
 /** The keys appear before their count, which can take seconds. @extends {Component<OfBucket>} */
 export class KeyCount extends Component {
   text = 'Counting the keys…';
 
   async componentDidMount() {
-    const path = `${bucketPath(this.props.address)}/index/$bucket/_?count=true&quorum=true&max_results=${MAX_COUNT + 1}`;
-    const body = await attempt(read(path, 'index'));
-    const keys = body instanceof Failure ? 0 : JSON.parse(body).count;
+    const keys = await attempt(countKeys(this.props.address));
     this.text =
-      body instanceof Failure
-        ? `The keys cannot be counted. ${body.message}`
-        : `The bucket has ${keys > MAX_COUNT ? 'more than ' : ''}${count(Math.min(keys, MAX_COUNT), 'key')}.`;
+      keys instanceof Failure
+        ? `The keys cannot be counted. ${keys.message}`
+        : `The bucket has ${keys}.`;
     this.forceUpdate();
   }
 

@@ -1,6 +1,12 @@
 /** JSON as text. `JSON.parse` would round large numbers, reorder fields and drop repeated ones. */
 
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|\{\s*\}|\[\s*\]|[{}[\],:]|[^\s{}[\],:]+/g;
+/** As `TOKEN`, for a text that may be invalid. */
+const WORD = /"[^"\\\n]*(?:\\.[^"\\\n]*)*"?|[{}[\],:]|[^ \t\r\n{}[\],:"]+/g;
+const VALUE = 'a value';
+const NAME = 'a name in double quotation marks';
+const COLON = 'a colon';
+const END = 'the end of the text';
 
 /** @param {string} text */
 export function isJson(text) {
@@ -10,6 +16,43 @@ export function isJson(text) {
   } catch {
     return false;
   }
+}
+
+/**
+ * The first place at which a text is no JSON. Not all errors of `JSON.parse` name one.
+ *
+ * @param {string} text
+ * @returns {{ line: number, column: number, expected: string } | undefined}
+ */
+export function faultOf(text) {
+  /** The brackets that must follow, innermost last. @type {string[]} */
+  const closing = [];
+  let expected = VALUE;
+  let previous = '';
+  const afterValue = () => (closing.length ? `a comma or ${closing.at(-1)}` : END);
+  /** @param {number} index */
+  const faultAt = (index, needed = expected) => {
+    const lines = text.slice(0, index).split('\n');
+    const column = [...lines[lines.length - 1]].length + 1;
+    return { line: lines.length, column, expected: needed };
+  };
+  for (const { 0: word, index } of text.matchAll(WORD)) {
+    const hasValue = closing.length > 0 && expected === afterValue();
+    if (word === closing.at(-1) && (hasValue || nesting(previous) > 0)) {
+      closing.pop();
+      expected = afterValue();
+    } else if (expected === VALUE && nesting(word) > 0) {
+      closing.push(word === '{' ? '}' : ']');
+      expected = word === '{' ? NAME : VALUE;
+    } else if (hasValue && word === ',') expected = closing.at(-1) === '}' ? NAME : VALUE;
+    else if (expected === COLON && word === ':') expected = VALUE;
+    else if (expected === VALUE && isJson(word)) expected = afterValue();
+    else if (word[0] !== '"' || (expected !== NAME && expected !== VALUE)) return faultAt(index);
+    else if (isJson(word)) expected = COLON;
+    else return faultAt(index, 'a string that ends in its line, with valid escapes and no tab');
+    previous = word;
+  }
+  return expected === END ? undefined : faultAt(text.trimEnd().length);
 }
 
 /**

@@ -33,6 +33,11 @@ export function submitted(use) {
   };
 }
 
+/** The text of the only field with a name. @param {string} name */
+export function valueIn(name) {
+  return /** @type {HTMLInputElement} */ (document.getElementsByName(name)[0]).value.trim();
+}
+
 /** @param {{ failure: Failure, children?: unknown }} props */
 export function Failed({ failure, children }) {
   const isFault = failure.status !== 403 && failure.status !== 404;
@@ -74,8 +79,9 @@ export function received(encoded) {
  *
  * @param {Address} address
  * @param {'buckets' | 'keys'} kind
+ * @param {unknown} [list] - a component with the props of `Names`
  */
-export async function listed(address, kind) {
+export async function listed(address, kind, list = Names) {
   const { type, bucket } = address;
   const path = `types/${type}/buckets${kind === 'keys' ? `/${bucket}/keys` : ''}`;
   const query = `max=${PAGE}&encoded=true${kind === 'buckets' ? '&quorum=true' : ''}`;
@@ -87,8 +93,8 @@ export async function listed(address, kind) {
   /** @param {string} name */
   const addressOf = (name) => (bucket ? { type, bucket, key: name } : { type, bucket: name });
   return html`
-    ${!names.length && html`<p class="note">No ${kind} found.</p>`}
-    <${Names} names=${names} addressOf=${addressOf} />
+    ${!names.length && html`<p class="note">No ${kind} found.${!bucket && ' To begin one, enter its name under “Go to”, and store a key.'}</p>`}
+    <${list} names=${names} addressOf=${addressOf} />
     ${!page.complete && html`<p class="note">The list is incomplete, because some partitions could not be read.</p>`}
     <${Pages} address=${address} continuation=${page.continuation} />`;
 }

@@ -2,8 +2,17 @@
 import { html } from './html.js';
 import { fields } from './json.js';
 import { Failed } from './parts.js';
-import { attempt, bucketPath, Failure, read, sending } from './requests.js';
-import { duration } from './words.js';
+import {
+  attempt,
+  bucketPath,
+  Failure,
+  failureOf,
+  read,
+  send,
+  sending,
+  unconfirmed,
+} from './requests.js';
+import { exactDuration } from './words.js';
 
 /** @typedef {Map<string, string>} Properties - the JSON of each value */
 
@@ -19,7 +28,29 @@ export async function readProperties(address) {
 
 /** Throws a `Failure`. @param {import('./address.js').Address} address @param {object} props */
 export function setProperties(address, props) {
-  return read(`${bucketPath(address)}/props`, 'set_bucket', sending('PUT', { props }));
+  return change(`${bucketPath(address)}/props`, 'set_bucket', sending('PUT', { props }));
+}
+
+/** Throws a `Failure`. @param {string} type @param {object} props */
+export function createType(type, props) {
+  return change(`types/${type}`, 'set_bucket_type', sending('POST', { props }));
+}
+
+/**
+ * A warning is a `Failure` too, so that the user reads it: the node may be cut off from the others.
+ *
+ * @param {string} path @param {import('./requests.js').Permission} permission @param {RequestInit} request
+ */
+async function change(path, permission, request) {
+  try {
+    const response = await send(path, request);
+    if (!response.ok) throw await failureOf(response, permission);
+    const warning = response.headers.get('X-Gramme-Warning');
+    const sentence = 'The node has stored the change, with a warning. Load the page again.';
+    if (warning) throw new Failure(sentence, response.status, warning);
+  } catch (failure) {
+    throw unconfirmed(failure, 'Try again.');
+  }
 }
 
 /** A string without its quotation marks, and other JSON as it is. @param {string} json */
@@ -40,12 +71,12 @@ export function summary(properties, members = Infinity) {
     Content: dataType || 'values',
     'Concurrent writes': dataType ? 'merged' : ofValues,
     Replicas: members < Number(replicas) ? `${replicas} (${members} in this ring)` : replicas,
-    Expiry: lifetime ? `after ${duration(lifetime)}` : 'never',
+    Expiry: lifetime ? `after ${exactDuration(lifetime)}` : 'never',
   };
 }
 
-/** @param {{ title: string, properties: Properties | Failure, members?: number }} props */
-export function PropertyList({ title, properties, members }) {
+/** @param {{ title: string, properties: Properties | Failure, members?: number, children?: unknown }} props */
+export function PropertyList({ title, properties, members, children }) {
   /** @param {[string, string][]} rows */
   const list = (rows) =>
     html`<dl class="facts">${rows.map(([name, text]) => html`<dt>${name}</dt><dd>${text}</dd>`)}</dl>`;
@@ -61,7 +92,8 @@ export function PropertyList({ title, properties, members }) {
           <details>
             <summary>All ${properties.size} properties</summary>
             ${list([...properties.keys()].sort().map((name) => [name, plain(properties.get(name))]))}
-          </details>`
+          </details>
+          ${children}`
       }
     </section>`;
 }

@@ -67,6 +67,16 @@ class Records extends Component {
   columns = [...new Set(this.props.rows.flatMap(({ cells }) => [...(cells?.keys() ?? [])]))];
   /** @type {string | undefined} */
   chosen;
+  /** @type {{ current?: HTMLElement }} */
+  frame = {};
+  /** Whether the columns need the whole window. */
+  isWide = false;
+
+  componentDidMount() {
+    const { scrollWidth = 0, clientWidth = 0 } = this.frame.current ?? {};
+    this.isWide = scrollWidth > clientWidth;
+    if (this.isWide) this.forceUpdate();
+  }
 
   /** @param {string} column */
   heading(column) {
@@ -99,7 +109,7 @@ class Records extends Component {
     const hasTerms = rows[0].term !== undefined;
     return html`
       ${this.chosen !== undefined && this.declaration(this.chosen)}
-      <div class="records">
+      <div class=${this.isWide ? 'records wide' : 'records'} ref=${this.frame}>
         <table>
           <thead>
             <tr>

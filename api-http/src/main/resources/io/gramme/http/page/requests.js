@@ -32,6 +32,7 @@ const ACTIONS = {
   list_buckets: 'list the buckets of this type',
   get_bucket: 'see the properties of this bucket',
   get_bucket_type: 'see bucket types',
+  set_bucket_type: 'create this bucket type',
 };
 
 /** @typedef {keyof typeof ACTIONS} Permission */
@@ -118,6 +119,18 @@ export function explained({ status, error, reason = '' }, permission) {
   const known =
     reason === 'permission_denied' ? denial(permission) : (SENTENCES[reason] ?? SENTENCES[status]);
   return new Failure(known ?? `The request failed with status ${status}.`, status, error, reason);
+}
+
+/** Whether a change that has failed in this way may have taken effect. @param {Failure} failure */
+export function isUnconfirmed({ status }) {
+  return status === 0 || status >= 500;
+}
+
+/** The failure of a change, which says so if the change may have taken effect. @param {unknown} failure @param {string} advice */
+export function unconfirmed(failure, advice) {
+  if (!(failure instanceof Failure && isUnconfirmed(failure))) return failure;
+  const sentence = `The change is not confirmed, and may be stored. ${advice}`;
+  return new Failure(sentence, failure.status, failure.detail);
 }
 
 /** @param {Response} response */

@@ -1,11 +1,24 @@
 /** The bucket types, each with the meaning of its properties. */
-import { link } from './address.js';
+import { Action } from './action.js';
+import { link, open } from './address.js';
 import { html } from './html.js';
-import { Failed, Pages } from './parts.js';
-import { readProperties, summary } from './properties.js';
+import { isDots, typed } from './names.js';
+import { Failed, Field, Pages, valueIn } from './parts.js';
+import { createType, readProperties, summary } from './properties.js';
 import { attempt, Failure, PAGE, read } from './requests.js';
 
 const COLUMNS = Object.keys(summary(new Map()));
+/** The properties of a new type, by what its keys contain. @type {Record<string, object>} */
+const CONTENTS = {
+  'values; concurrent writes are kept as siblings': { allow_mult: true },
+  'values; the last write wins': { allow_mult: false },
+  'values; one write at a time (consistent)': { gramme_consistent: true },
+  maps: { datatype: 'map' },
+  sets: { datatype: 'set' },
+  'sets that only grow': { datatype: 'gset' },
+  counters: { datatype: 'counter' },
+  'estimates of distinct elements (HyperLogLog)': { datatype: 'hll' },
+};
 
 /** @param {import('./address.js').Address} address @param {number} [members] - of the ring */
 export async function typesView(address, members) {
@@ -17,6 +30,7 @@ export async function typesView(address, members) {
   const rest = all.sort().filter((type) => type > (address.options?.continuation ?? ''));
   const rows = await Promise.all(rest.slice(0, PAGE).map((type) => row(type, members)));
   return html`
+    <${NewType} />
     <table class="types">
       <thead>
         <tr><th scope="col">Type</th>${COLUMNS.map((title) => html`<th scope="col">${title}</th>`)}</tr>
@@ -36,4 +50,28 @@ async function row(type, members) {
           ([title, text]) => html`<td data-label=${title}>${text}</td>`,
         );
   return html`<tr><th scope="row"><a href=${link({ type })}>${type}</a></th>${cells}</tr>`;
+}
+
+/** The permission depends on the name, so only the request shows whether the user has it. */
+function NewType() {
+  const run = async () => {
+    const type = typed(valueIn('Name'));
+    if (!type || isDots(type)) throw new Failure('Enter a name.');
+    await createType(type, CONTENTS[valueIn('Content')]);
+    open({ type });
+  };
+  return html`
+    <details class="new-type">
+      <summary>New type</summary>
+      <div class="editor">
+        <div class="texts">
+          <${Field} title="Name" />
+          <label>
+            Content
+            <select name="Content">${Object.keys(CONTENTS).map((text) => html`<option>${text}</option>`)}</select>
+          </label>
+        </div>
+        <${Action} title="Create the type" may=${() => true} needs="set_bucket_type" question="A type cannot be deleted. Create it?" run=${run} />
+      </div>
+    </details>`;
 }

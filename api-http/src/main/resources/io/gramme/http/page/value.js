@@ -4,6 +4,7 @@ import { contentOf } from './content.js';
 import { DataType } from './datatypes.js';
 import { Delete, Editor, Keep } from './editor.js';
 import { html } from './html.js';
+import { MapEditor } from './maps.js';
 import { Metadata } from './metadata.js';
 import { nameOf, textOf } from './names.js';
 import { Failed } from './parts.js';
@@ -46,7 +47,7 @@ export async function valueView(address, may, create) {
 async function versionOf(path, response) {
   if (response.ok) return { path, headers: response.headers, ...(await contentOf(response)) };
   const failure = await failureOf(response, 'get');
-  if (failure.status !== 404 || failure.detail !== 'not found') throw failure;
+  if (failure.reason !== 'not_found') throw failure;
   if (path.includes('?')) throw new Failure('A client has just changed this key. Read it again.');
   const isDeleted = response.headers.has(DELETED);
   throw new Failure(`This key ${isDeleted ? 'is deleted or has expired' : 'does not exist'}.`, 404);
@@ -116,7 +117,12 @@ function Figure({ target, version, common }) {
   const left = Number(headers.get('X-Gramme-Expires-In'));
   const end = left ? `, expires in ${duration(left)}` : '';
   if (dataType)
-    return html`<figure><figcaption>data type ${dataType}${end} ${download}</figcaption><${DataType} json=${json} /></figure>`;
+    return html`
+      <figure>
+        <figcaption>data type ${dataType}${end} ${download}</figcaption>
+        <${DataType} json=${json} />
+        ${dataType === 'map' && html`<div class="actions"><${MapEditor} ...${target} /></div>`}
+      </figure>`;
   if (headers.has(DELETED))
     return html`<figure><figcaption>deleted${written}</figcaption><p class="deleted">A client deleted the key.</p></figure>`;
   const type = textOf(nameOf(headers.get('Content-Type') ?? ''));

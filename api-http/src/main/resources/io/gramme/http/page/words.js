@@ -1,6 +1,8 @@
 /** Numbers as text. */
 
 const UNITS = ['B', 'kB', 'MB', 'GB', 'TB', 'PB'];
+/** The units of a lifetime, longest first. @type {Record<string, number>} */
+export const SECONDS = { day: 86400, hour: 3600, minute: 60, second: 1 };
 
 /** @param {number} number */
 export function bytes(number) {
@@ -20,6 +22,12 @@ export function duration(seconds) {
   if (seconds < 5400) return `${Math.round(seconds / 60)} min`;
   if (seconds < 129600) return `${Math.round(seconds / 3600)} h`;
   return `${Math.round(seconds / 86400)} days`;
+}
+
+/** A setting must not be rounded. @param {number} seconds */
+export function exactDuration(seconds) {
+  const unit = Object.keys(SECONDS).find((each) => seconds % SECONDS[each] === 0) ?? 'second';
+  return count(seconds / SECONDS[unit], unit);
 }
 
 /** @param {number} number @param {string} noun */
