@@ -180,6 +180,20 @@ final class Browser implements AutoCloseable {
         .untilAsserted(() -> assertThat(text()).contains(texts));
   }
 
+  /** Sends each POST of this page twice and loses the responses, as broken connections do. */
+  void repeatAndLosePosts() {
+    driver.executeScript(
+        """
+        const send = window.fetch;
+        window.fetch = async (path, options) => {
+          const response = await send(path, options);
+          if (options.method !== 'POST') return response;
+          await send(path, options);
+          throw new TypeError('no response');
+        };
+        """);
+  }
+
   /** Presses a key in the element that has the focus. */
   void press(Keys key) {
     new Actions(driver).sendKeys(key).perform();

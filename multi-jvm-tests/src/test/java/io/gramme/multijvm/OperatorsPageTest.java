@@ -6,11 +6,14 @@ import io.gramme.core.model.BuildVersion;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /** The page in a real browser. It needs Chromium and chromedriver. */
@@ -96,6 +100,7 @@ class OperatorsPageTest {
     FeedBucket.plain("lost").setFeed(JVMS.clients(), true);
     browser.open(page(JVMS.node(1)));
     browser.awaitText("All 3 members are up.", "n1", "n2", "n3", "3 of 3");
+    browser.awaitText("Partitions owned", "Each member stores all");
     assertThat(browser.element("h1").getText()).isEqualTo(headline(JVMS.node(1)));
     String problem = killed.id() + " is unreachable.";
     assertThat(browser.text()).doesNotContain(problem);
@@ -399,6 +404,141 @@ class OperatorsPageTest {
     assertThat(client.post(type, properties).status()).isEqualTo(204);
     assertThat(client.post(type + "/buckets/shop/datatypes/ann?w=all", operation).status())
         .isEqualTo(204);
+  }
+
+  @Test
+  void createsTypeAndMapAndSendsOnlyTheDifferencesOfAnEdit() {
+    createTypeOfMaps("page-carts");
+    browser.awaitText("No buckets found.");
+    createTypeOfMaps("page-carts");
+    browser.awaitText("the bucket type exists");
+    openData("page-carts/buckets/shop/keys/ann");
+    browser.awaitText("This key does not exist.");
+    edit("Create", "{'n':1}");
+    browser.click("Save");
+    browser.awaitText("The name “n” must end with _counter");
+    browser.type("Value", json("{'n_counter':5,'tags_set':['a','b'],'old_flag':true}"));
+    browser.click("Save");
+
+    edit("Edit", "{'n_counter':9007199254740998,'tags_set':['c'],'of_map':{'id_register':'7'}}");
+    StoreClient client = JVMS.node(1).client();
+    String map = "/types/page-carts/buckets/shop/datatypes/ann";
+    String concurrent = json("{'update':{'n_counter':1,'tags_set':{'add':'a'}}}");
+    assertThat(client.post(map + "?w=all", concurrent).status()).isEqualTo(204);
+    assertFitsOnPhone();
+    browser.click("Save");
+    browser.awaitText("9007199254740999");
+    assertThat(client.send(client.request(map)).body())
+        .contains(json("'of_map':{'id_register':'7'},'tags_set':['a','c']"))
+        .doesNotContain("_flag");
+  }
+
+  @Test
+  void countsOnceAndKeepsExpiryWhenTheResponseToAnEditOfAMapIsLost() {
+    StoreClient client = JVMS.node(1).client();
+    client.post("/types/page-visits", json("{'props':{'datatype':'map'}}"));
+    String map = "/types/page-visits/buckets/shop/datatypes/ann";
+    client.send(
+        client
+            .request(map + "?w=all")
+            .headers("Content-Type", JSON, "X-Gramme-Expires-In", "900")
+            .POST(BodyPublishers.ofString(json("{'update':{'n_counter':5}}"))));
+    openData("page-visits/buckets/shop/keys/ann");
+    edit("Edit", "{'n_counter':7}");
+    browser.repeatAndLosePosts();
+    browser.click("Save");
+    browser.awaitText("The change is not confirmed, and may be stored.");
+    browser.click("Save");
+    browser.awaitText("The page does not send a change twice.");
+    NodeResponse stored = client.send(client.request(map));
+    assertThat(stored.body()).contains(json("{'n_counter':7}"));
+    assertThat(Integer.parseInt(stored.header("X-Gramme-Expires-In"))).isBetween(1, 902);
+  }
+
+  private static void createTypeOfMaps(String name) {
+    browser.open(page(JVMS.node(1)) + "#/types");
+    browser.awaitText("New type");
+    browser.element(".new-type summary").click();
+    browser.type("Name", name);
+    browser.element("[name=Content]").sendKeys("maps");
+    browser.click("Create the type");
+    browser.click("Yes");
+  }
+
+  private static void edit(String button, String text) {
+    browser.click(button);
+    browser.awaitText("Your text");
+    browser.type("Value", json(text));
+  }
+
+  private static String json(String withApostrophes) {
+    return withApostrophes.replace('\'', '"');
+  }
+
+  @Test
+  void colorsJsonAndNamesTheLineOfAFault() {
+    openData("default/buckets/page-faults/keys/ann");
+    edit("Create", "{\n'city': 'Oslo'\n  'age': 34\n}");
+    browser.click("Save");
+    browser.awaitText("line 3, column 3 needs a comma or }");
+    assertThat(browser.texts(".faulty")).containsExactly(json("  'age': 34"));
+    assertThat(List.of(".name", ".string", ".literal"))
+        .map(part -> browser.element(".lines " + part).getCssValue("color"))
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void setsExpiryOfBucketAndCountsTheKeysOfEachBucket() {
+    StoreClient client = JVMS.node(1).client();
+    client.post("/types/page-counts", json("{'props':{}}"));
+    for (String key : List.of("a/keys/1", "b/keys/1", "b/keys/2"))
+      store("page-counts/buckets/" + key, JSON, "{}");
+    openData("page-counts/buckets");
+    browser.click("Count the keys");
+    browser.awaitText("a\n1 key\nb\n2 keys");
+
+    browser.follow("b");
+    browser.awaitText("Change the expiry");
+    browser.element(".expiry summary").click();
+    browser.type("Lifetime", "90");
+    browser.element("[name=Unit]").sendKeys("minutes");
+    browser.click("Set the expiry");
+    browser.awaitText("after 90 minutes");
+    assertThat(client.send(client.request("/types/page-counts/buckets/b/props")).body())
+        .contains(json("'gramme_expires_in':5400"));
+  }
+
+  @Test
+  void showsSixteenColumnsIn1400Pixels() {
+    String keys = "default/buckets/page-wide/keys";
+    String film =
+        IntStream.range(0, 16)
+            .mapToObj(i -> json("'Field number " + i + "':'Jun 12 1998'"))
+            .collect(Collectors.joining(",", "{", "}"));
+    store(keys + "/film", JSON, film);
+    browser.resize(1400, 900);
+    openData(keys);
+    browser.awaitText("Field number 15");
+    assertThat(browser.element(".records").getDomProperty("scrollWidth"))
+        .isEqualTo(browser.element(".records").getDomProperty("clientWidth"));
+    assertFitsOnPhone();
+  }
+
+  @Test
+  void showsImportedKeysInTheChartOfWrites(@TempDir Path folder) throws IOException {
+    List<String> rows = IntStream.range(0, 500).mapToObj(i -> json("{'id':" + i + "}")).toList();
+    String file = Files.write(folder.resolve("rows.jsonl"), rows).toString();
+    browser.open(page(JVMS.node(1)));
+    awaitWrites("0/s");
+    new Operator(JVMS.node(1)).run("import", file, "--bucket", "page-import", "--key", "id");
+    awaitWrites("\\d{2,3}/s");
+  }
+
+  private static void awaitWrites(String rate) {
+    Waiting.that("the chart shows writes at " + rate)
+        .untilAsserted(
+            () ->
+                assertThat(browser.texts(".key:has(.dashed) b")).anyMatch(it -> it.matches(rate)));
   }
 
   @Test
