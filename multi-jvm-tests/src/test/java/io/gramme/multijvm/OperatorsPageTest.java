@@ -530,7 +530,9 @@ class OperatorsPageTest {
     String file = Files.write(folder.resolve("rows.jsonl"), rows).toString();
     browser.open(page(JVMS.node(1)));
     awaitWrites("0/s");
-    new Operator(JVMS.node(1)).run("import", file, "--bucket", "page-import", "--key", "id");
+    String state = folder.resolve("state").toString();
+    new Operator(JVMS.node(1))
+        .run("import", file, "--bucket", "page-import", "--key", "id", "--state", state);
     awaitWrites("\\d{2,3}/s");
   }
 
