@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Functions that create and check the class archives, with which JVMs start faster. node.sh sources this file.
 
-TRAINING_CLASS=io.gramme.http.app.TrainingRun
+TRAINING_CLASS=io.gramme.process.TrainingRun
 COMMAND_TRAINING_CLASS=io.gramme.cli.CommandTraining
 
 # Prints the path of the class archive. It contains the classes of a node as this JVM stores them in memory, so that nodes

@@ -2,7 +2,7 @@
 # Functions that size the heap of a node; docs/develop/decisions/0047. The node divides the rest of its memory itself, in
 # io.gramme.config.MemoryBudget. node.sh sources this file.
 
-HEAP_ROOM_CLASS=io.gramme.http.app.HeapRoom
+HEAP_ROOM_CLASS=io.gramme.process.HeapRoom
 
 # The heap takes a quarter of the memory, within these sizes in MiB.
 MIN_HEAP=128

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gramme.cli.session.HttpNodeClient;
-import io.gramme.http.app.WholeNode;
+import io.gramme.process.WholeNode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.gramme.http.app.RedisConnection;
+import io.gramme.process.RedisConnection;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.nio.file.Path;

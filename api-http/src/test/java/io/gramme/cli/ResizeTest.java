@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.terminal.Console;
-import io.gramme.http.app.WholeNode;
+import io.gramme.process.WholeNode;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;

@@ -10,7 +10,7 @@ import io.gramme.cli.session.NodeClient;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
-import io.gramme.http.app.WholeNode;
+import io.gramme.process.WholeNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gramme.cli.TestCertificates;
 import io.gramme.core.model.Key;
-import io.gramme.http.app.WholeNode;
+import io.gramme.process.WholeNode;
 import io.gramme.request.coordination.ReadOutcome;
 import java.io.UncheckedIOException;
 import java.security.cert.Certificate;

@@ -1,17 +1,17 @@
 package io.gramme.http;
 
-import static io.gramme.http.app.PbConnection.NO_FIELDS;
-import static io.gramme.http.app.PbConnection.bytes;
-import static io.gramme.http.app.PbConnection.frame;
-import static io.gramme.http.app.PbConnection.head;
+import static io.gramme.process.PbConnection.NO_FIELDS;
+import static io.gramme.process.PbConnection.bytes;
+import static io.gramme.process.PbConnection.frame;
+import static io.gramme.process.PbConnection.head;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
-import io.gramme.http.app.PbConnection;
 import io.gramme.pb.wire.ClientId;
 import io.gramme.pb.wire.ServerInfo;
+import io.gramme.process.PbConnection;
 import java.io.ByteArrayOutputStream;
 import java.util.Random;
 import org.junit.jupiter.api.AutoClose;

@@ -1,9 +1,9 @@
 package io.gramme.http;
 
-import static io.gramme.http.app.PbConnection.NO_FIELDS;
-import static io.gramme.http.app.PbConnection.bytes;
-import static io.gramme.http.app.PbConnection.head;
-import static io.gramme.http.app.PbConnection.loginRequest;
+import static io.gramme.process.PbConnection.NO_FIELDS;
+import static io.gramme.process.PbConnection.bytes;
+import static io.gramme.process.PbConnection.head;
+import static io.gramme.process.PbConnection.loginRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -14,8 +14,8 @@ import io.gramme.cluster.access.ClientLevel;
 import io.gramme.cluster.access.GrantScope;
 import io.gramme.cluster.access.NodeLevel;
 import io.gramme.core.model.Network;
-import io.gramme.http.app.PbConnection;
 import io.gramme.pb.wire.ClientId;
+import io.gramme.process.PbConnection;
 import io.gramme.service.security.Access;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -2,8 +2,8 @@ package io.gramme.http;
 
 import static org.awaitility.Awaitility.await;
 
-import io.gramme.http.app.RedisConnection;
-import io.gramme.http.app.WholeNode;
+import io.gramme.process.RedisConnection;
+import io.gramme.process.WholeNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package io.gramme.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
-import io.gramme.http.app.RedisConnection;
-import io.gramme.http.app.RedisConnection.Frame;
-import io.gramme.http.app.WholeNode;
+import io.gramme.process.RedisConnection;
+import io.gramme.process.RedisConnection.Frame;
+import io.gramme.process.WholeNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,8 +3,8 @@ package io.gramme.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gramme.http.app.RedisConnection;
-import io.gramme.http.app.WholeNode;
+import io.gramme.process.RedisConnection;
+import io.gramme.process.WholeNode;
 import io.gramme.request.consensus.Decision;
 import io.gramme.request.coordination.Refusal;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package io.gramme.http;
 
 import io.gramme.api.PortServices;
 import io.gramme.config.PbSettings;
-import io.gramme.http.app.PbConnection;
-import io.gramme.http.app.WholeNode;
 import io.gramme.pb.PbPort;
 import io.gramme.pb.PbServer;
+import io.gramme.process.PbConnection;
+import io.gramme.process.WholeNode;
 
 /** A {@link RunningServer} that also serves Protocol Buffers. */
 final class RunningPbServer implements AutoCloseable {

@@ -3,6 +3,7 @@ package io.gramme.http.app;
 import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import io.gramme.core.model.PrintableText;
+import io.gramme.process.LogSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -11,9 +12,6 @@ import java.util.Optional;
  * stack trace. The configuration of the log names this class.
  */
 public final class JsonLog extends JsonEncoder {
-
-  /** The property of the logger context that contains the id of the node. */
-  static final String NODE = "gramme.node";
 
   public JsonLog() {
     setWithFormattedMessage(true);
@@ -38,7 +36,7 @@ public final class JsonLog extends JsonEncoder {
   @Override
   protected void appendCustomFields(StringBuilder line, ILoggingEvent event) {
     line.append(VALUE_SEPARATOR);
-    String node = Optional.ofNullable(context.getProperty(NODE)).orElse("");
+    String node = Optional.ofNullable(context.getProperty(LogSettings.NODE)).orElse("");
     appenderMember(line, "node", node);
   }
 }

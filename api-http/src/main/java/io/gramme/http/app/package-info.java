@@ -1,7 +1,6 @@
 /**
- * The process: reads the configuration, runs one node with its HTTP server, and ends with the node.
+ * The classes of {@code io.gramme.process} whose released names stand in the files of operators: {@link io.gramme.http.app.Main}, and those of {@code logback.xml}.
  *
- * <p>Main type: {@link io.gramme.http.app.Main}. Rule: if the start fails, one sentence states what
- * to change.
+ * <p>Rule: no class joins or leaves this package.
  */
 package io.gramme.http.app;

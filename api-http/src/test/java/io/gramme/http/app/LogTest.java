@@ -7,6 +7,7 @@ import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.gramme.process.LogSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,7 +31,7 @@ class LogTest {
     JoranConfigurator configurator = new JoranConfigurator();
     configurator.setContext(context);
     configurator.doConfigure(Path.of("../conf/logback.xml").toFile());
-    context.putProperty(JsonLog.NODE, "ann");
+    context.putProperty(LogSettings.NODE, "ann");
     Exception cause = new IllegalStateException(FORGED);
     cause.addSuppressed(new IllegalStateException(FORGED));
     context

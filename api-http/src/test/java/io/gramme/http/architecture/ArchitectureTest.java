@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** The rules of the modules {@code api}, {@code api-pb}, {@code api-redis} and {@code api-http}. */
 @AnalyzeClasses(
-    packages = {"io.gramme.api", "io.gramme.pb", "io.gramme.redis", "io.gramme.http"},
+    packages = {"io.gramme.api", "io.gramme.pb", "io.gramme.redis", "io.gramme.http", "io.gramme.process"},
     importOptions = DoNotIncludeTests.class)
 @ArchTag("cluster")
 @Tag("cluster")
@@ -27,10 +27,15 @@ class ArchitectureTest {
       slices().matching("io.gramme.(**)").should().beFreeOfCycles();
 
   @ArchTest
-  static final ArchRule onlyTheHttpServerKnowsHttp =
+  static final ArchRule noPortKnowsTheProcess =
+      noClasses().that().resideOutsideOfPackages("io.gramme.process..", "io.gramme.http.app")
+          .should().dependOnClassesThat().resideInAnyPackage("io.gramme.process..", "io.gramme.http.app");
+
+  @ArchTest
+  static final ArchRule onlyItsPortAndTheProcessKnowHttp =
       noClasses()
           .that()
-          .resideOutsideOfPackage("io.gramme.http..")
+          .resideOutsideOfPackages("io.gramme.http..", "io.gramme.process..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("io.gramme.http..", "org.apache.pekko.http..", "java.net.http..");
@@ -40,7 +45,7 @@ class ArchitectureTest {
   static final ArchRule onlyItsPortAndTheProcessKnowProtocolBuffers =
       noClasses()
           .that()
-          .resideOutsideOfPackages("io.gramme.pb..", "io.gramme.http.app..")
+          .resideOutsideOfPackages("io.gramme.pb..", "io.gramme.process..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("io.gramme.pb..", "com.google.protobuf..");
@@ -49,7 +54,7 @@ class ArchitectureTest {
   static final ArchRule onlyItsPortAndTheProcessKnowRedis =
       noClasses()
           .that()
-          .resideOutsideOfPackages("io.gramme.redis..", "io.gramme.http.app..")
+          .resideOutsideOfPackages("io.gramme.redis..", "io.gramme.process..")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("io.gramme.redis..");
@@ -95,7 +100,7 @@ class ArchitectureTest {
   static final ArchRule whatLiesBehindTheServicesIsNotTouched =
       noClasses()
           .that()
-          .resideOutsideOfPackages("io.gramme.http.app..", "io.gramme.http.probe..")
+          .resideOutsideOfPackages("io.gramme.process..", "io.gramme.http.probe..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
