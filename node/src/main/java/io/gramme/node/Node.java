@@ -15,7 +15,7 @@ import io.gramme.platform.admission.Admission;
 import io.gramme.platform.stats.NodeStats;
 import io.gramme.repair.transfer.Transfers;
 import io.gramme.request.consensus.ChangeKinds;
-import io.gramme.request.coordination.Coordinators;
+import io.gramme.request.coordination.running.Coordinators;
 import io.gramme.service.NodeView;
 import io.gramme.service.overview.MemberClient;
 import io.gramme.service.ring.NewNodeClient;

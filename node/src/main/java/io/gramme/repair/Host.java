@@ -4,7 +4,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.platform.admission.Admission;
 import io.gramme.platform.admission.WorkKind;
 import io.gramme.replica.vnode.ThisNode;
-import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;

@@ -5,7 +5,7 @@ import io.gramme.platform.admission.Admission;
 import io.gramme.platform.admission.WorkKind;
 import io.gramme.replica.vnode.TestNodes;
 import io.gramme.replica.vnode.ThisNode;
-import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;

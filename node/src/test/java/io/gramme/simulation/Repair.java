@@ -11,7 +11,7 @@ import io.gramme.repair.antientropy.RunningSessions;
 import io.gramme.repair.antientropy.SessionOutcome;
 import io.gramme.repair.antientropy.SessionRound;
 import io.gramme.repair.antientropy.SessionRunner;
-import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.function.ToIntFunction;

@@ -2,10 +2,10 @@ package io.gramme.simulation;
 
 import io.gramme.core.ring.Ring;
 import io.gramme.repair.enrolment.Enrolments;
-import io.gramme.replica.vnode.VnodeProtocol;
-import io.gramme.replica.vnode.VnodeProtocol.Reply;
-import io.gramme.replica.vnode.VoteProtocol.HighestPromise;
 import io.gramme.replica.vnode.Voters;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
+import io.gramme.replica.vnode.protocol.VoteProtocol.HighestPromise;
 import java.util.function.Consumer;
 
 /** The real {@link Enrolments} of a process, with the faults that are planted around them. */

@@ -4,7 +4,6 @@ import io.gramme.api.keys.RefusalText;
 import io.gramme.documents.ErrorReason;
 import io.gramme.http.exchange.Response;
 import io.gramme.request.coordination.Refusal;
-import io.gramme.request.coordination.WriteRound;
 
 /** Converts a refusal into a response with its {@linkplain RefusalText sentence}. */
 public record RefusalResponse(Refusal refusal) {
@@ -42,7 +41,7 @@ public record RefusalResponse(Refusal refusal) {
   public ErrorReason reason() {
     // A candidate that has become unreachable may have received the write.
     if (refusal instanceof Refusal.NotReady it)
-      return it.why().equals(WriteRound.NO_COORDINATOR)
+      return it.why().equals(Refusal.NO_COORDINATOR)
           ? ErrorReason.NO_QUORUM
           : ErrorReason.NOT_READY;
     if (refusal instanceof Refusal.NoMajority || refusal instanceof Refusal.WrongTime)

@@ -16,7 +16,13 @@ import org.junit.jupiter.api.Test;
 
 /** The rules of the modules {@code api}, {@code api-pb}, {@code api-redis} and {@code api-http}. */
 @AnalyzeClasses(
-    packages = {"io.gramme.api", "io.gramme.pb", "io.gramme.redis", "io.gramme.http", "io.gramme.process"},
+    packages = {
+      "io.gramme.api",
+      "io.gramme.pb",
+      "io.gramme.redis",
+      "io.gramme.http",
+      "io.gramme.process"
+    },
     importOptions = DoNotIncludeTests.class)
 @ArchTag("cluster")
 @Tag("cluster")
@@ -28,8 +34,12 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule noPortKnowsTheProcess =
-      noClasses().that().resideOutsideOfPackages("io.gramme.process..", "io.gramme.http.app")
-          .should().dependOnClassesThat().resideInAnyPackage("io.gramme.process..", "io.gramme.http.app");
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("io.gramme.process..", "io.gramme.http.app")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("io.gramme.process..", "io.gramme.http.app");
 
   @ArchTest
   static final ArchRule onlyItsPortAndTheProcessKnowHttp =

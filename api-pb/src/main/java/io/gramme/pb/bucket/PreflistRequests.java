@@ -10,7 +10,7 @@ import io.gramme.pb.field.RejectedException;
 import io.gramme.pb.wire.PreflistItem;
 import io.gramme.pb.wire.PreflistRequest;
 import io.gramme.pb.wire.PreflistResponse;
-import io.gramme.request.coordination.ReadTargets;
+import io.gramme.request.coordination.read.ReadTargets;
 import java.util.concurrent.CompletionStage;
 
 /** The request for the nodes that a read of a key would ask now. */

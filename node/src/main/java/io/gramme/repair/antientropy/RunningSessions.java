@@ -12,7 +12,7 @@ import io.gramme.documents.AntiEntropyStatus;
 import io.gramme.repair.antientropy.AntiEntropyView.PairView;
 import io.gramme.replica.hints.HintProtocol;
 import io.gramme.replica.vnode.VerifiedReplicas;
-import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

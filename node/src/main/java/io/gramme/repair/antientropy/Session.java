@@ -5,7 +5,7 @@ import io.gramme.platform.admission.Admission;
 import io.gramme.repair.ActorHost;
 import io.gramme.repair.Host;
 import io.gramme.replica.vnode.ThisNode;
-import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;

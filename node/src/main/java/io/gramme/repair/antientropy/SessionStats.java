@@ -1,7 +1,7 @@
 package io.gramme.repair.antientropy;
 
 import io.gramme.repair.antientropy.SessionOutcome.Ending;
-import io.gramme.replica.vnode.TreeProtocol.Roots;
+import io.gramme.replica.vnode.protocol.TreeProtocol.Roots;
 import java.util.SortedMap;
 
 /**

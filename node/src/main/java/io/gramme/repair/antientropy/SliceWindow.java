@@ -1,7 +1,7 @@
 package io.gramme.repair.antientropy;
 
 import io.gramme.core.model.Key;
-import io.gramme.replica.vnode.VnodeProtocol.KeyRead;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.KeyRead;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

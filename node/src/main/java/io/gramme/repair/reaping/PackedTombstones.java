@@ -6,7 +6,7 @@ import io.gramme.core.merkle.LeafEntry;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
-import io.gramme.replica.vnode.MaintenanceProtocol.DeletedKey;
+import io.gramme.replica.vnode.protocol.MaintenanceProtocol.DeletedKey;
 import java.util.ArrayList;
 import java.util.List;
 

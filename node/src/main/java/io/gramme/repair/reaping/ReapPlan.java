@@ -3,7 +3,7 @@ package io.gramme.repair.reaping;
 import io.gramme.core.merkle.LeafEntry;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
-import io.gramme.replica.vnode.MaintenanceProtocol.DeletedKey;
+import io.gramme.replica.vnode.protocol.MaintenanceProtocol.DeletedKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

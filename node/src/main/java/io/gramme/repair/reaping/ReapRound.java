@@ -13,7 +13,7 @@ import io.gramme.repair.reaping.ReapEffect.ReadRoots;
 import io.gramme.repair.reaping.ReapEffect.Reap;
 import io.gramme.repair.reaping.ReapEffect.Report;
 import io.gramme.repair.reaping.ReapEffect.StoreMark;
-import io.gramme.replica.vnode.MaintenanceProtocol.DeletedKey;
+import io.gramme.replica.vnode.protocol.MaintenanceProtocol.DeletedKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

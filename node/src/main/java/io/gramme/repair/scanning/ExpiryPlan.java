@@ -2,8 +2,8 @@ package io.gramme.repair.scanning;
 
 import io.gramme.config.NodeSettings.ExpirySettings;
 import io.gramme.platform.admission.WorkKind;
-import io.gramme.replica.vnode.MaintenanceProtocol.Expired;
-import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.MaintenanceProtocol.Expired;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 

@@ -1,8 +1,8 @@
 package io.gramme.repair.scanning;
 
 import io.gramme.platform.admission.WorkKind;
-import io.gramme.replica.vnode.MaintenanceProtocol.IndexesBuilt;
-import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.MaintenanceProtocol.IndexesBuilt;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import java.time.Duration;
 import java.util.function.IntPredicate;
 

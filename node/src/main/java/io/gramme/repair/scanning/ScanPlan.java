@@ -2,7 +2,7 @@ package io.gramme.repair.scanning;
 
 import io.gramme.core.model.Blob;
 import io.gramme.platform.admission.WorkKind;
-import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import java.time.Duration;
 
 /** Decides what a {@link ScanRunner} does next. Time is an argument. Not thread-safe. */

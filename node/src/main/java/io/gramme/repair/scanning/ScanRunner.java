@@ -9,9 +9,9 @@ import io.gramme.repair.scanning.ScanPlan.CheckRecords;
 import io.gramme.repair.scanning.ScanPlan.ExpireValues;
 import io.gramme.repair.scanning.ScanPlan.RequestSlice;
 import io.gramme.repair.scanning.ScanPlan.Wait;
-import io.gramme.replica.vnode.MaintenanceProtocol;
-import io.gramme.replica.vnode.VnodeProtocol;
-import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.replica.vnode.protocol.MaintenanceProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.ActorRef;
 

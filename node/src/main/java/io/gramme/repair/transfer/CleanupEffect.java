@@ -3,7 +3,7 @@ package io.gramme.repair.transfer;
 import io.gramme.core.merkle.LeafEntry;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.NodeId;
-import io.gramme.replica.vnode.TransferProtocol.RecordCopy;
+import io.gramme.replica.vnode.protocol.TransferProtocol.RecordCopy;
 import java.util.List;
 
 /** An effect of a {@link CleanupRound} that the {@link CleanupRunner} performs. */

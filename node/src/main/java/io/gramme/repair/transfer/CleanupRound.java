@@ -12,7 +12,7 @@ import io.gramme.repair.transfer.CleanupEffect.FindMatching;
 import io.gramme.repair.transfer.CleanupEffect.Push;
 import io.gramme.repair.transfer.CleanupEffect.Read;
 import io.gramme.repair.transfer.CleanupEffect.Report;
-import io.gramme.replica.vnode.TransferProtocol.RecordCopy;
+import io.gramme.replica.vnode.protocol.TransferProtocol.RecordCopy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -12,7 +12,7 @@ import io.gramme.repair.antientropy.AntiEntropy;
 import io.gramme.repair.enrolment.Enrolments;
 import io.gramme.repair.transfer.TransfersView.Incoming;
 import io.gramme.replica.vnode.ThisNode;
-import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.gramme.cluster.liveness.Peers;
 import io.gramme.core.model.NodeId;
 import io.gramme.platform.admission.Admission;
 import io.gramme.platform.admission.WorkKind;
-import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.storage.records.HintStore.Hint;
 import io.gramme.storage.records.HintStore.HintVisitor;
 import io.gramme.storage.records.HintStore.Skipped;

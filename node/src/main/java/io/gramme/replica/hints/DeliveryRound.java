@@ -5,7 +5,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.replica.hints.DeliveryWindow.Bounds;
 import io.gramme.replica.hints.DeliveryWindow.Progress;
 import io.gramme.replica.hints.DeliveryWindow.Sent;
-import io.gramme.replica.vnode.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.gramme.replica.hints;
 
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.core.model.NodeId;
-import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;

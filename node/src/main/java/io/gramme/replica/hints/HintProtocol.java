@@ -9,7 +9,7 @@ import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Payload;
 import io.gramme.platform.wire.WireMessage;
-import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import java.util.function.LongPredicate;
 import org.apache.pekko.actor.typed.ActorRef;
 

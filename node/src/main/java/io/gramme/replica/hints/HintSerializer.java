@@ -17,7 +17,7 @@ import io.gramme.replica.hints.HintProtocol.HintsCounted;
 import io.gramme.replica.hints.HintProtocol.RangeRepaired;
 import io.gramme.replica.hints.HintProtocol.RepairRange;
 import io.gramme.replica.hints.HintProtocol.StoreHint;
-import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import java.util.List;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorRef;

@@ -1,14 +1,15 @@
 package io.gramme.replica.vnode;
 
-import io.gramme.replica.vnode.MaintenanceProtocol.Expire;
-import io.gramme.replica.vnode.MaintenanceProtocol.SyncMatching;
-import io.gramme.replica.vnode.TransferProtocol.CleanUpRecords;
-import io.gramme.replica.vnode.VnodeProtocol.Command;
-import io.gramme.replica.vnode.VnodeProtocol.CreateVersion;
-import io.gramme.replica.vnode.VnodeProtocol.Merge;
-import io.gramme.replica.vnode.VnodeProtocol.Reason;
-import io.gramme.replica.vnode.VoteProtocol.Accept;
-import io.gramme.replica.vnode.VoteProtocol.Enrol;
+import io.gramme.replica.vnode.protocol.MaintenanceProtocol.Expire;
+import io.gramme.replica.vnode.protocol.MaintenanceProtocol.SyncMatching;
+import io.gramme.replica.vnode.protocol.TransferProtocol.CleanUpRecords;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.CreateVersion;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Merge;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Accept;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Enrol;
 import java.util.Optional;
 
 /** Decides whether a replica may perform a command now: by its deadline, and by the fences. */

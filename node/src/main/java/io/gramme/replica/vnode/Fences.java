@@ -3,6 +3,7 @@ package io.gramme.replica.vnode;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.Stage;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;

@@ -11,7 +11,13 @@ import io.gramme.core.index.TermEntry;
 import io.gramme.core.index.TermRange;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Key;
-import io.gramme.replica.vnode.VnodeProtocol.ListNames;
+import io.gramme.core.model.NodeId;
+import io.gramme.replica.vnode.protocol.QueryProtocol.FindKeys;
+import io.gramme.replica.vnode.protocol.QueryProtocol.TermsFound;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.ListNames;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Refused;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import io.gramme.storage.records.NodeTerms;
 import io.gramme.storage.records.Store;
 import java.util.ArrayList;
@@ -24,7 +30,7 @@ import java.util.function.IntPredicate;
  * Reads one page of an index. A page ends when it is full or when the scan limit is reached, so
  * that other requests are not delayed. Deleted and expired values are omitted.
  */
-final class IndexPageReader {
+public final class IndexPageReader {
 
   /** The maximum size of the entries and values that are read, except for the last: 4 MiB. */
   private static final long MAX_SCANNED_BYTES = 4 << 20;
@@ -46,6 +52,19 @@ final class IndexPageReader {
     this.scan = scan;
     this.nowMillis = nowMillis;
     this.last = scan.after();
+  }
+
+  /**
+   * The response of a replica. One that may lack entries rejects the command. Throws the exceptions
+   * of the store.
+   */
+  public static Reply answer(
+      FindKeys find, Store store, NodeId self, boolean isVerified, long nowMillis) {
+    if (!isVerified) return new Refused(find.request(), self, Reason.UNVERIFIED);
+    IndexPage page = readKeys(store, find.search().scan(), nowMillis);
+    return find.search().isAdvancedBy(page)
+        ? new TermsFound(find.request(), self, page)
+        : new Refused(find.request(), self, Reason.ANSWER_TOO_LARGE);
   }
 
   /**

@@ -9,8 +9,8 @@ import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.model.Payload;
 import io.gramme.platform.stats.Metric;
 import io.gramme.platform.stats.NodeStats;
-import io.gramme.replica.vnode.VnodeProtocol.MergeCause;
-import io.gramme.replica.vnode.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.MergeCause;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 

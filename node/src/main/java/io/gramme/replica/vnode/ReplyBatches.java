@@ -1,11 +1,12 @@
 package io.gramme.replica.vnode;
 
-import io.gramme.replica.vnode.VnodeProtocol.Command;
-import io.gramme.replica.vnode.VnodeProtocol.Get;
-import io.gramme.replica.vnode.VnodeProtocol.Merge;
-import io.gramme.replica.vnode.VnodeProtocol.Reply;
-import io.gramme.replica.vnode.VoteProtocol.Accept;
-import io.gramme.replica.vnode.VoteProtocol.Prepare;
+import io.gramme.replica.vnode.protocol.BatchProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Get;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Merge;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Accept;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Prepare;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.gramme.replica.vnode;
 
 import io.gramme.core.index.TermEntry;
-import io.gramme.replica.vnode.BatchProtocol.ReplyBatch;
-import io.gramme.replica.vnode.QueryProtocol.SearchPartitions;
-import io.gramme.replica.vnode.QueryProtocol.TermsFound;
-import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.replica.vnode.protocol.BatchProtocol.ReplyBatch;
+import io.gramme.replica.vnode.protocol.QueryProtocol.SearchPartitions;
+import io.gramme.replica.vnode.protocol.QueryProtocol.TermsFound;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;

@@ -1,7 +1,7 @@
 package io.gramme.replica.vnode;
 
-import io.gramme.replica.vnode.QueryProtocol.SearchPartitions;
-import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.replica.vnode.protocol.QueryProtocol.SearchPartitions;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;

@@ -19,7 +19,7 @@ import io.gramme.core.model.Payload;
 import io.gramme.core.model.Tombstone;
 import io.gramme.replica.vnode.RecordRules.Change;
 import io.gramme.replica.vnode.RecordRules.VersionSource;
-import io.gramme.replica.vnode.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import java.time.Duration;
 import java.util.Optional;
 

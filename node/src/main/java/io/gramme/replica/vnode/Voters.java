@@ -33,7 +33,10 @@ public final class Voters {
   public enum Standing {
     VOTING,
     NOT_VOTING,
-    /** The vnode has not read its voter entry yet. Any {@link VoteProtocol} command does that. */
+    /**
+     * The vnode has not read its voter entry yet. Any {@link
+     * io.gramme.replica.vnode.protocol.VoteProtocol} command does that.
+     */
     UNKNOWN
   }
 

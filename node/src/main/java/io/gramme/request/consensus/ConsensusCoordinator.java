@@ -1,8 +1,8 @@
 package io.gramme.request.consensus;
 
-import io.gramme.request.coordination.CoordinationProtocol;
-import io.gramme.request.coordination.Coordinator;
-import io.gramme.request.coordination.RequestEvent;
+import io.gramme.request.coordination.running.CoordinationProtocol;
+import io.gramme.request.coordination.running.Coordinator;
+import io.gramme.request.coordination.running.RequestEvent;
 
 /**
  * The coordinator of a request for a consistent key, at its origin or at a primary. Its actor runs

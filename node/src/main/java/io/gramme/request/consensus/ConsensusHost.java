@@ -3,8 +3,8 @@ package io.gramme.request.consensus;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
-import io.gramme.request.coordination.Coordinators;
 import io.gramme.request.coordination.ReplicaSet;
+import io.gramme.request.coordination.running.Coordinators;
 import java.util.Optional;
 
 /** What {@link ConsensusRequests} need of their node. Thread-safe; no method blocks. */

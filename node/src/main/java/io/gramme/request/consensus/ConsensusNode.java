@@ -2,7 +2,7 @@ package io.gramme.request.consensus;
 
 import io.gramme.core.model.NodeId;
 import io.gramme.platform.stats.NodeStats;
-import io.gramme.request.coordination.RequestHost;
+import io.gramme.request.coordination.running.RequestHost;
 import java.util.concurrent.ConcurrentMap;
 
 /**

@@ -1,11 +1,11 @@
 package io.gramme.request.consensus;
 
 import io.gramme.core.model.NodeId;
-import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.request.consensus.ConsensusProtocol.Address;
 import io.gramme.request.consensus.ConsensusProtocol.Forward;
-import io.gramme.request.coordination.RequestHost;
-import io.gramme.request.coordination.RequestScope;
+import io.gramme.request.coordination.running.RequestHost;
+import io.gramme.request.coordination.running.RequestScope;
 
 /** The coordinator of a request that its origin has forwarded to this primary. */
 final class ForwardedCoordinator implements ConsensusCoordinator {

@@ -1,13 +1,13 @@
 package io.gramme.request.consensus;
 
 import io.gramme.core.model.NodeId;
-import io.gramme.replica.vnode.VnodeProtocol;
-import io.gramme.replica.vnode.VnodeProtocol.Reason;
-import io.gramme.replica.vnode.VoteProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.protocol.VoteProtocol;
 import io.gramme.request.coordination.Refusal;
-import io.gramme.request.coordination.RequestEvent;
-import io.gramme.request.coordination.RequestHost;
-import io.gramme.request.coordination.RequestScope;
+import io.gramme.request.coordination.running.RequestEvent;
+import io.gramme.request.coordination.running.RequestHost;
+import io.gramme.request.coordination.running.RequestScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

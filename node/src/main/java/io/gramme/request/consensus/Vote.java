@@ -1,7 +1,7 @@
 package io.gramme.request.consensus;
 
 import io.gramme.core.causality.Siblings;
-import io.gramme.replica.vnode.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 
 /** The state of one replica in one phase. */
 public sealed interface Vote {

@@ -20,22 +20,22 @@ public record AwaitedToken(Token token, List<NodeId> holders, long reapableBefor
     holders = List.copyOf(holders);
   }
 
-  boolean isNone() {
+  public boolean isNone() {
     return token.isEmpty();
   }
 
   /** Whether only the holders' word is missing before a version can count as reaped. */
-  boolean needsHolders() {
+  public boolean needsHolders() {
     return !holders.isEmpty() && token.beginsBefore(reapableBeforeMillis);
   }
 
   /** The same after each holder has reported that it stores no hint for the key. */
-  AwaitedToken withoutHolders() {
+  public AwaitedToken withoutHolders() {
     return new AwaitedToken(token, List.of(), reapableBeforeMillis);
   }
 
   /** Whether versions that no primary stores may have been reaped. */
-  boolean mayBeReaped(Token missing) {
+  public boolean mayBeReaped(Token missing) {
     return holders.isEmpty() && missing.isBefore(reapableBeforeMillis);
   }
 }

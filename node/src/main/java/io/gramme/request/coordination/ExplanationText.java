@@ -4,23 +4,24 @@ import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Durability;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.quorum.Tally.Need;
-import io.gramme.replica.vnode.VnodeProtocol;
-import io.gramme.replica.vnode.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** The public texts that explain a request to its client. */
-final class ExplanationText {
+public final class ExplanationText {
 
-  static final String SUSPECTED = "the node is unreachable, and suspected to be down";
-  static final String DOWN = "the node is down";
-  static final String TIMEOUT_PASSED = "the timeout has passed, so other nodes replace slow ones";
-  static final String DEADLINE_PASSED = "the deadline has passed";
+  public static final String SUSPECTED = "the node is unreachable, and suspected to be down";
+  public static final String DOWN = "the node is down";
+  public static final String TIMEOUT_PASSED =
+      "the timeout has passed, so other nodes replace slow ones";
+  public static final String DEADLINE_PASSED = "the deadline has passed";
 
   private ExplanationText() {}
 
-  static void plan(
+  public static void plan(
       Trace trace, NodeId self, int partition, List<NodeId> primaries, List<Need> needs) {
     String nodes = names(primaries);
     String counts =
@@ -32,7 +33,7 @@ final class ExplanationText {
   }
 
   /** Records the response of a replica. */
-  static void replied(Trace trace, VnodeProtocol.Reply reply, WritePlan plan) {
+  public static void replied(Trace trace, VnodeProtocol.Reply reply, WritePlan plan) {
     if (reply instanceof VnodeProtocol.Refused refused)
       trace.note("refused", refused.from(), reason(refused.why()));
     else if (reply instanceof VnodeProtocol.VersionCreated created)
@@ -43,7 +44,7 @@ final class ExplanationText {
   }
 
   /** Why a replica or a hint buffer has rejected a request. */
-  static String reason(Reason why) {
+  public static String reason(Reason why) {
     return switch (why) {
       case OVERLOADED -> "the write queue is full";
       case HINTS_FULL -> "hint storage is full";
@@ -70,16 +71,16 @@ final class ExplanationText {
   }
 
   /** The end of a sentence about a write. */
-  static String durability(Durability durability) {
+  public static String durability(Durability durability) {
     return ", with durability " + durability.name().toLowerCase(Locale.ROOT);
   }
 
-  static String found(VnodeProtocol.KeyRead read) {
+  public static String found(VnodeProtocol.KeyRead read) {
     if (!read.siblings().isEmpty()) return versions(read.siblings());
     return read.isVerified() ? "not found" : "not found, but the replica is unverified";
   }
 
-  static String versions(Siblings siblings) {
+  public static String versions(Siblings siblings) {
     long tombstones = siblings.size() - siblings.values().count();
     String all = siblings.size() == 1 ? "1 version" : siblings.size() + " versions";
     return tombstones == 0 ? all : all + ", tombstones: " + tombstones;
@@ -94,13 +95,13 @@ final class ExplanationText {
     return versions(siblings) + (isOverTombstones ? ", which supersedes a tombstone" : "");
   }
 
-  static String outcome(ReadOutcome outcome) {
+  public static String outcome(ReadOutcome outcome) {
     if (outcome instanceof ReadOutcome.Found found) return versions(found.siblings());
     if (outcome instanceof ReadOutcome.Refused refused) return refusal(refused.why());
     return "not found";
   }
 
-  static String outcome(WriteOutcome outcome) {
+  public static String outcome(WriteOutcome outcome) {
     if (outcome instanceof WriteOutcome.Written written)
       return "written; " + versions(written.siblings());
     if (outcome instanceof WriteOutcome.Refused refused) return refusal(refused.why());

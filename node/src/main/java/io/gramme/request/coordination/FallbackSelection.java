@@ -16,7 +16,7 @@ import java.util.Set;
  * @param primaries primaries of the key, in the order of the preference list
  * @param fallbacks all other nodes, in the same order
  */
-record FallbackSelection(List<NodeId> primaries, List<NodeId> fallbacks) {
+public record FallbackSelection(List<NodeId> primaries, List<NodeId> fallbacks) {
 
   private static final int PER_PRIMARY = 2;
 
@@ -30,7 +30,7 @@ record FallbackSelection(List<NodeId> primaries, List<NodeId> fallbacks) {
    *
    * @param reachable the reachable nodes, including this one
    */
-  List<NodeId> firstReachable(Set<NodeId> reachable) {
+  public List<NodeId> firstReachable(Set<NodeId> reachable) {
     int max = PER_PRIMARY * primaries.size();
     List<NodeId> selected = new ArrayList<>(max);
     for (NodeId fallback : fallbacks) {

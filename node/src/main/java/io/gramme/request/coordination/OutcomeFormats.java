@@ -43,11 +43,11 @@ public final class OutcomeFormats {
 
   private OutcomeFormats() {}
 
-  static void write(WriteOutcome outcome, ByteWriter out) {
+  public static void write(WriteOutcome outcome, ByteWriter out) {
     OUTCOMES.write(outcome, out.writeByte(OUTCOMES.tagOf(outcome)));
   }
 
-  static WriteOutcome read(ByteReader in) {
+  public static WriteOutcome read(ByteReader in) {
     return OUTCOMES.read(in.readByte(), in);
   }
 

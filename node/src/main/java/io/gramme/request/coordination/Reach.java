@@ -25,23 +25,23 @@ public record Reach(Set<NodeId> reachable, Set<NodeId> suspected) {
     return new Reach(reachable, Set.of());
   }
 
-  boolean contains(NodeId node) {
+  public boolean contains(NodeId node) {
     return reachable.contains(node);
   }
 
-  boolean suspects(NodeId node) {
+  public boolean suspects(NodeId node) {
     return suspected.contains(node);
   }
 
   /** The reach after a node has become unreachable, perhaps for a moment. */
-  Reach suspecting(NodeId node) {
+  public Reach suspecting(NodeId node) {
     Set<NodeId> more = new HashSet<>(suspected);
     more.add(node);
     return new Reach(without(reachable, node), more);
   }
 
   /** The reach without a node that is down or must not be asked again. */
-  Reach without(NodeId node) {
+  public Reach without(NodeId node) {
     return contains(node) || suspects(node)
         ? new Reach(without(reachable, node), without(suspected, node))
         : this;

@@ -25,7 +25,8 @@ import java.util.Set;
  * @param waitsForAll whether "not found" waits for all primaries, up to the replica timeout,
  *     because some may not store the key yet. With a token, whether that timeout is still to come
  * @param awaited what the result must satisfy
- * @param isOfBatch whether the read may ask only a quorum at first, see {@link AskingQuorum}
+ * @param isOfBatch whether the read may ask only a quorum at first, see {@link
+ *     io.gramme.request.coordination.read.AskingQuorum}
  */
 public record ReadPlan(
     Key key,
@@ -96,7 +97,7 @@ public record ReadPlan(
   }
 
   /** A tally without answers. */
-  Tally newTally() {
+  public Tally newTally() {
     return Tally.of(needs, primaries().size(), replicas.groups());
   }
 
@@ -154,12 +155,12 @@ public record ReadPlan(
    *
    * @param reapableBeforeMillis time since 1970 before which a version may have been reaped
    */
-  ReadPlan withReapingBefore(long reapableBeforeMillis) {
+  public ReadPlan withReapingBefore(long reapableBeforeMillis) {
     return awaiting(new AwaitedToken(awaited.token(), awaited.holders(), reapableBeforeMillis))
         .waitingForAll(true);
   }
 
-  ReadPlan awaiting(AwaitedToken other) {
+  public ReadPlan awaiting(AwaitedToken other) {
     return new ReadPlan(
         key,
         partition,

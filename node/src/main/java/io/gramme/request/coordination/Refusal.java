@@ -6,12 +6,15 @@ import io.gramme.core.quorum.Requirement;
 import io.gramme.core.quorum.Tally;
 import io.gramme.platform.stats.FailedRequests.Cause;
 import io.gramme.replica.vnode.RecordRules;
-import io.gramme.replica.vnode.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import java.util.List;
 import java.util.Optional;
 
 /** The reason why a request failed, as the client receives it. */
 public sealed interface Refusal {
+
+  /** Nodes exchange this text, and released clients recognize its first words. */
+  String NO_COORDINATOR = "no node that may coordinate writes of this key can be reached";
 
   /**
    * Too few replicas answered in time, or too few can still answer. Some replicas may have stored
@@ -94,8 +97,7 @@ public sealed interface Refusal {
     if (this instanceof Overloaded) return Optional.of(Cause.OVERLOAD);
     if (this instanceof DiskError || this instanceof FailedOnDisk) return Optional.of(Cause.DISK);
     if (this instanceof NotReady it)
-      return Optional.of(
-          it.why().equals(WriteRound.NO_COORDINATOR) ? Cause.QUORUM : Cause.NOT_READY);
+      return Optional.of(it.why().equals(NO_COORDINATOR) ? Cause.QUORUM : Cause.NOT_READY);
     return Optional.empty();
   }
 

@@ -4,7 +4,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.quorum.Tally.Group;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.Stage;
-import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import java.util.List;
 
 /**

@@ -41,7 +41,7 @@ public record RequestPlanner(Ring ring, BucketProperties bucket) {
     return read(key, ring.partitionOf(key), options);
   }
 
-  Planned<ReadPlan> read(Key key, int partition, ReadOptions options) {
+  public Planned<ReadPlan> read(Key key, int partition, ReadOptions options) {
     ReplicaSet replicas = ReplicaSet.of(ring, partition, bucket.replicas());
     Needs needs = new Needs(replicas.replicas());
     boolean fits =
@@ -65,25 +65,19 @@ public record RequestPlanner(Ring ring, BucketProperties bucket) {
             .satisfying(options.after()));
   }
 
-  /**
-   * The nodes that a read asks first. They do not depend on its quorums.
-   *
-   * @param reachable the reachable nodes, including this one
-   */
-  public ReadTargets targets(Key key, Set<NodeId> reachable) {
+  /** A plan that only shows which nodes a read asks first. They do not depend on its quorums. */
+  public ReadPlan readWithoutQuorums(Key key) {
     int partition = ring.partitionOf(key);
     ReplicaSet replicas = ReplicaSet.of(ring, partition, bucket.replicas());
     List<NodeId> fallbacks = fallbacks(partition, replicas);
-    return ReadTargets.of(
-        new ReadPlan(key, partition, replicas, fallbacks, List.of(), policy(), true, false),
-        reachable);
+    return new ReadPlan(key, partition, replicas, fallbacks, List.of(), policy(), true, false);
   }
 
   public Planned<WritePlan> write(Key key, Context seen, Payload payload, WriteOptions options) {
     return write(key, ring.partitionOf(key), seen, payload, options);
   }
 
-  Planned<WritePlan> write(
+  public Planned<WritePlan> write(
       Key key, int partition, Context seen, Payload payload, WriteOptions options) {
     ReplicaSet replicas = ReplicaSet.of(ring, partition, bucket.replicas());
     Needs needs = new Needs(replicas.replicas());
@@ -124,7 +118,7 @@ public record RequestPlanner(Ring ring, BucketProperties bucket) {
   }
 
   /** The nodes that are not primaries, in the order of the preference list. */
-  static List<NodeId> otherNodes(Ring ring, int partition, ReplicaSet replicas) {
+  public static List<NodeId> otherNodes(Ring ring, int partition, ReplicaSet replicas) {
     List<NodeId> preference = ring.preferenceList(partition);
     List<NodeId> primaries = replicas.primaries();
     if (ring.stage(partition) == Stage.SETTLED)

@@ -79,7 +79,7 @@ public final class Trace {
    * Marks the request as complete. For a forwarded write, this node does not see the events of the
    * coordinator.
    */
-  void end() {
+  public void end() {
     if (isOn) ended.complete(this);
   }
 

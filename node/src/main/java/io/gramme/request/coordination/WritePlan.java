@@ -78,7 +78,7 @@ public record WritePlan(
   }
 
   /** The size of the value or the operation. */
-  long payloadBytes() {
+  public long payloadBytes() {
     return payload.memoryBytes();
   }
 
@@ -86,12 +86,12 @@ public record WritePlan(
    * Whether another node may create the version too. Two copies of an increment would count twice;
    * those of other writes count as one.
    */
-  boolean isRepeatable() {
+  public boolean isRepeatable() {
     return !(payload instanceof DataTypeUpdate update) || update.isRepeatable();
   }
 
   /** A tally without answers. */
-  Tally newTally() {
+  public Tally newTally() {
     return Tally.of(needs, primaries().size(), replicas.groups());
   }
 
@@ -112,7 +112,7 @@ public record WritePlan(
   }
 
   /** The plan with everything that must be equal for all copies of the write. */
-  WritePlan identified(WriteIdentity fixed, Payload withExpiryTime) {
+  public WritePlan identified(WriteIdentity fixed, Payload withExpiryTime) {
     return with(fallbacks, withExpiryTime, fixed, durability);
   }
 
@@ -120,7 +120,7 @@ public record WritePlan(
    * The plan for another coordinator. It states the durability of the other replicas, because a
    * node of version 0.3 or earlier would ask only {@code syncedReplicas} of them to sync.
    */
-  WritePlan relayed() {
+  public WritePlan relayed() {
     return with(fallbacks, payload, identity.relayed(), durabilityOfOthers());
   }
 
@@ -149,7 +149,7 @@ public record WritePlan(
   }
 
   /** The durability with which the coordinator stores the version. */
-  Durability durabilityOfCoordinator() {
+  public Durability durabilityOfCoordinator() {
     return syncedReplicas > 0 ? Durability.SYNC : durability;
   }
 
@@ -158,7 +158,7 @@ public record WritePlan(
    * unless the sync of the coordinator is enough. Any of them can then complete the write, so it
    * does not depend on one disk that may be full or slow.
    */
-  Durability durabilityOfOthers() {
+  public Durability durabilityOfOthers() {
     boolean needsTheirSync =
         syncedReplicas > 1 || syncedReplicas == 1 && replicas.groups().size() > 1;
     return needsTheirSync ? Durability.SYNC : durability;

@@ -1,12 +1,12 @@
 package io.gramme.service.backup;
 
 import io.gramme.core.model.NodeId;
-import io.gramme.replica.vnode.VnodeProtocol;
-import io.gramme.request.coordination.CoordinationProtocol;
-import io.gramme.request.coordination.Coordinator;
-import io.gramme.request.coordination.RequestEvent;
-import io.gramme.request.coordination.RequestHost;
-import io.gramme.request.coordination.RequestScope;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
+import io.gramme.request.coordination.running.CoordinationProtocol;
+import io.gramme.request.coordination.running.Coordinator;
+import io.gramme.request.coordination.running.RequestEvent;
+import io.gramme.request.coordination.running.RequestHost;
+import io.gramme.request.coordination.running.RequestScope;
 import io.gramme.service.backup.PendingRecord.Merged;
 import java.util.List;
 import java.util.Set;

@@ -22,21 +22,21 @@ import io.gramme.request.consensus.ConsensusPlan;
 import io.gramme.request.consensus.ConsensusRequests;
 import io.gramme.request.consensus.Decision;
 import io.gramme.request.consensus.KeyOperation;
-import io.gramme.request.coordination.Coordinators;
-import io.gramme.request.coordination.DigestCheck;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.ReadPlan;
-import io.gramme.request.coordination.ReadTargets;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.RequestPlanner;
 import io.gramme.request.coordination.RequestPlanner.Impossible;
 import io.gramme.request.coordination.RequestPlanner.Plan;
-import io.gramme.request.coordination.RequestScope;
 import io.gramme.request.coordination.Trace;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.request.coordination.WritePlan;
+import io.gramme.request.coordination.read.ReadTargets;
+import io.gramme.request.coordination.running.Coordinators;
+import io.gramme.request.coordination.running.DigestCheck;
+import io.gramme.request.coordination.running.RequestScope;
 import io.gramme.service.NodeView;
 import java.time.Duration;
 import java.util.HashSet;
@@ -236,7 +236,7 @@ public final class CoordinatedKeyValue implements KeyValue {
   public Optional<ReadTargets> targets(Key key) {
     Set<NodeId> reachable = new HashSet<>(view.peers().reachable());
     view.self().ifPresent(self -> reachable.add(self.id()));
-    return planner(key).map(planner -> planner.targets(key, reachable));
+    return planner(key).map(planner -> ReadTargets.of(planner.readWithoutQuorums(key), reachable));
   }
 
   @Override

@@ -2,7 +2,7 @@ package io.gramme.service.listing;
 
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.NodeId;
-import io.gramme.replica.vnode.VnodeProtocol.ListNames;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.ListNames;
 import io.gramme.service.listing.Coverage.Source;
 import io.gramme.service.listing.Listing.BucketNames;
 import io.gramme.service.listing.Listing.Page;

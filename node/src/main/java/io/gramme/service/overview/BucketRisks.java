@@ -4,7 +4,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingVersion;
 import io.gramme.core.ring.plan.PlanProblem;
-import io.gramme.request.coordination.NodeConditions;
+import io.gramme.request.coordination.forecast.NodeConditions;
 import io.gramme.service.overview.BucketQuorums.Entry;
 import io.gramme.service.overview.findings.FailingRequests;
 import io.gramme.service.overview.findings.Names;

@@ -5,7 +5,7 @@ import io.gramme.cluster.buckets.RaisedReplicas;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.RequestFailure;
 import io.gramme.core.ring.Ring;
-import io.gramme.request.coordination.NodeConditions;
+import io.gramme.request.coordination.forecast.NodeConditions;
 import io.gramme.service.NodeView;
 import java.util.EnumMap;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.gramme.service.overview;
 
 import io.gramme.core.model.NodeId;
-import io.gramme.request.coordination.NodeConditions;
+import io.gramme.request.coordination.forecast.NodeConditions;
 import io.gramme.service.overview.findings.MemberState;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -9,7 +9,7 @@ import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingVersion;
 import io.gramme.documents.overview.RaisedBucket;
 import io.gramme.documents.overview.RingOverview;
-import io.gramme.request.coordination.NodeConditions;
+import io.gramme.request.coordination.forecast.NodeConditions;
 import io.gramme.service.overview.BucketQuorums.Entry;
 import io.gramme.service.overview.findings.BucketFacts;
 import io.gramme.service.overview.findings.BucketFacts.WithoutEffect;

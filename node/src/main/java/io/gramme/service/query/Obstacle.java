@@ -1,6 +1,6 @@
 package io.gramme.service.query;
 
-import io.gramme.replica.vnode.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 
 /** The reason why a replica does not count for a query. */
 public enum Obstacle {

@@ -1,13 +1,13 @@
 package io.gramme.service.query;
 
 import io.gramme.cluster.liveness.NodeRefs;
-import io.gramme.replica.vnode.BatchProtocol.ReplyBatch;
-import io.gramme.replica.vnode.VnodeProtocol;
-import io.gramme.replica.vnode.VnodeProtocol.Reply;
-import io.gramme.request.coordination.Coordinators;
+import io.gramme.replica.vnode.protocol.BatchProtocol.ReplyBatch;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.ReadPlan;
 import io.gramme.request.coordination.Refusal;
+import io.gramme.request.coordination.running.Coordinators;
 import io.gramme.service.NodeView;
 import io.gramme.service.query.Queries.Outcome;
 import io.gramme.service.query.Queries.PageRequest;

@@ -1,10 +1,10 @@
 package io.gramme.service.query;
 
 import io.gramme.core.model.NodeId;
-import io.gramme.replica.vnode.QueryProtocol.SearchPartitions;
-import io.gramme.replica.vnode.QueryProtocol.Target;
-import io.gramme.replica.vnode.QueryProtocol.TermSearch;
-import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.replica.vnode.protocol.QueryProtocol.SearchPartitions;
+import io.gramme.replica.vnode.protocol.QueryProtocol.Target;
+import io.gramme.replica.vnode.protocol.QueryProtocol.TermSearch;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import io.gramme.request.coordination.ReadPlan;
 import io.gramme.service.query.Queries.Outcome;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.documents.Replica;
-import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.service.NodeView;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

@@ -6,7 +6,7 @@ import io.gramme.core.model.Blob;
 import io.gramme.core.model.NodeId;
 import io.gramme.platform.stats.Metric;
 import io.gramme.platform.stats.NodeStats;
-import io.gramme.replica.vnode.VnodeProtocol.NamesListed;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.NamesListed;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

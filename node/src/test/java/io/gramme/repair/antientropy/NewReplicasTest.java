@@ -10,7 +10,7 @@ import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Key;
-import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;

@@ -22,10 +22,10 @@ import io.gramme.repair.antientropy.SessionEffect.Ask;
 import io.gramme.repair.antientropy.SessionEffect.AskForSlice;
 import io.gramme.repair.antientropy.SessionEffect.Report;
 import io.gramme.repair.antientropy.SessionOutcome.Ending;
-import io.gramme.replica.vnode.TreeProtocol.Roots;
-import io.gramme.replica.vnode.VnodeProtocol.KeyRead;
-import io.gramme.replica.vnode.VnodeProtocol.Reason;
-import io.gramme.replica.vnode.VnodeProtocol.Refused;
+import io.gramme.replica.vnode.protocol.TreeProtocol.Roots;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.KeyRead;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Refused;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -277,7 +277,7 @@ class SessionRoundTest {
     }
   }
 
-  private void reply(long call, io.gramme.replica.vnode.VnodeProtocol.Reply reply) {
+  private void reply(long call, io.gramme.replica.vnode.protocol.VnodeProtocol.Reply reply) {
     apply(round.onReply(call, reply));
   }
 

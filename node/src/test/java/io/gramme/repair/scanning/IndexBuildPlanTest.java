@@ -7,7 +7,7 @@ import io.gramme.repair.scanning.ScanPlan.BuildEntries;
 import io.gramme.repair.scanning.ScanPlan.Next;
 import io.gramme.repair.scanning.ScanPlan.RequestSlice;
 import io.gramme.repair.scanning.ScanPlan.Wait;
-import io.gramme.replica.vnode.MaintenanceProtocol.IndexesBuilt;
+import io.gramme.replica.vnode.protocol.MaintenanceProtocol.IndexesBuilt;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;

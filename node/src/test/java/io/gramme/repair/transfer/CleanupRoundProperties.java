@@ -16,7 +16,7 @@ import io.gramme.core.model.Blob;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Value;
-import io.gramme.replica.vnode.TransferProtocol.RecordCopy;
+import io.gramme.replica.vnode.protocol.TransferProtocol.RecordCopy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -24,7 +24,7 @@ import io.gramme.repair.transfer.CleanupEffect.Push;
 import io.gramme.repair.transfer.CleanupEffect.Read;
 import io.gramme.repair.transfer.CleanupEffect.Report;
 import io.gramme.repair.transfer.CleanupRound.Plan;
-import io.gramme.replica.vnode.TransferProtocol.RecordCopy;
+import io.gramme.replica.vnode.protocol.TransferProtocol.RecordCopy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

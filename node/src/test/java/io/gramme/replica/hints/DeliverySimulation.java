@@ -22,7 +22,7 @@ import io.gramme.replica.hints.DeliveryWindow.Bounds;
 import io.gramme.replica.hints.HintRules.ClusterView;
 import io.gramme.replica.hints.HintRules.Decision;
 import io.gramme.replica.vnode.RecordRules;
-import io.gramme.replica.vnode.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import io.gramme.storage.records.HintStore.Hint;
 import java.time.Duration;
 import java.util.ArrayList;

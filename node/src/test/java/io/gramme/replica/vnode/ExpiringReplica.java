@@ -17,7 +17,7 @@ import io.gramme.core.model.DataTypeUpdate;
 import io.gramme.core.model.Lifetime;
 import io.gramme.replica.vnode.RecordRules.Change;
 import io.gramme.replica.vnode.RecordRules.VersionSource;
-import io.gramme.replica.vnode.VnodeProtocol.MergeCause;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.MergeCause;
 import java.util.List;
 import java.util.Random;
 import java.util.SortedSet;

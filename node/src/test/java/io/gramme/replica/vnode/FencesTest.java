@@ -2,6 +2,7 @@ package io.gramme.replica.vnode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import org.junit.jupiter.api.Test;
 
 class FencesTest {

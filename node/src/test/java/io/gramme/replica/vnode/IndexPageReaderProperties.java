@@ -27,7 +27,7 @@ import io.gramme.core.model.Payload;
 import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
 import io.gramme.core.model.Value.Attribute;
-import io.gramme.replica.vnode.VnodeProtocol.ListNames;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.ListNames;
 import io.gramme.storage.Answer;
 import io.gramme.storage.Cart;
 import io.gramme.storage.Harmless;

@@ -8,10 +8,10 @@ import io.gramme.platform.stats.FailingKeys;
 import io.gramme.platform.stats.FailingKeys.Failure;
 import io.gramme.platform.stats.FailingKeys.Series;
 import io.gramme.platform.stats.FailingKeys.Work;
-import io.gramme.replica.vnode.VnodeProtocol.Reason;
-import io.gramme.replica.vnode.VnodeProtocol.Refused;
-import io.gramme.replica.vnode.VnodeProtocol.Reply;
-import io.gramme.replica.vnode.VnodeProtocol.Stored;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Refused;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Stored;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -14,15 +14,15 @@ import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Durability;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
-import io.gramme.replica.vnode.QueryProtocol.SearchPartitions;
-import io.gramme.replica.vnode.QueryProtocol.Target;
-import io.gramme.replica.vnode.QueryProtocol.TermSearch;
-import io.gramme.replica.vnode.QueryProtocol.TermsFound;
-import io.gramme.replica.vnode.QueryProtocol.TermsOfNode;
-import io.gramme.replica.vnode.QueryProtocol.TermsOfNode.Part;
-import io.gramme.replica.vnode.VnodeProtocol.Reason;
-import io.gramme.replica.vnode.VnodeProtocol.Refused;
-import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.replica.vnode.protocol.QueryProtocol.SearchPartitions;
+import io.gramme.replica.vnode.protocol.QueryProtocol.Target;
+import io.gramme.replica.vnode.protocol.QueryProtocol.TermSearch;
+import io.gramme.replica.vnode.protocol.QueryProtocol.TermsFound;
+import io.gramme.replica.vnode.protocol.QueryProtocol.TermsOfNode;
+import io.gramme.replica.vnode.protocol.QueryProtocol.TermsOfNode.Part;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Refused;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import io.gramme.storage.Answer;
 import io.gramme.storage.Cart;
 import io.gramme.storage.DataDirectory;
@@ -128,7 +128,9 @@ class NodeSearchTest {
   void readsKeysWithoutBuild() {
     revokeEntriesOfFirst();
     SearchPartitions search = search(TermRange.ALL_KEYS, 9, false);
-    Reply reply = search.commands(search.replyTo()).get(0).answer(directory.store(0), ANN, true, 0);
+    Reply reply =
+        IndexPageReader.answer(
+            search.commands(search.replyTo()).get(0), directory.store(0), ANN, true, 0);
     assertThat(((TermsFound) reply).page().entries()).hasSize(3);
   }
 

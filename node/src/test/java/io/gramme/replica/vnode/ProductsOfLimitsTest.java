@@ -26,7 +26,7 @@ import io.gramme.core.model.Value;
 import io.gramme.core.model.Value.Attribute;
 import io.gramme.replica.vnode.RecordRules.Change;
 import io.gramme.replica.vnode.RecordRules.VersionSource;
-import io.gramme.replica.vnode.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

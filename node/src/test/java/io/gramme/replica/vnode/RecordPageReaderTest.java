@@ -10,8 +10,8 @@ import io.gramme.core.causality.VersionVector;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Value;
-import io.gramme.replica.vnode.TransferProtocol.FetchRecords;
-import io.gramme.replica.vnode.TransferProtocol.RecordPage;
+import io.gramme.replica.vnode.protocol.TransferProtocol.FetchRecords;
+import io.gramme.replica.vnode.protocol.TransferProtocol.RecordPage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

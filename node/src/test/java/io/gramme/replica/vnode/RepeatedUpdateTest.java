@@ -14,7 +14,7 @@ import io.gramme.core.model.Blob;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.Payload;
 import io.gramme.replica.vnode.RecordRules.Change;
-import io.gramme.replica.vnode.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;

@@ -13,7 +13,7 @@ import io.gramme.core.model.Payload;
 import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
 import io.gramme.replica.vnode.RecordRules.Change;
-import io.gramme.replica.vnode.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;

@@ -11,7 +11,7 @@ import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.model.Payload;
 import io.gramme.replica.vnode.RecordRules.Change;
 import io.gramme.replica.vnode.RecordRules.VersionSource;
-import io.gramme.replica.vnode.VnodeProtocol.MergeCause;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.MergeCause;
 import java.util.Random;
 
 /** The record of one key at one replica. It changes by the real rules, and passes its bytes. */

@@ -15,13 +15,14 @@ import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
 import io.gramme.platform.stats.Metric;
-import io.gramme.replica.vnode.VnodeProtocol.CreateVersion;
-import io.gramme.replica.vnode.VnodeProtocol.DigestRead;
-import io.gramme.replica.vnode.VnodeProtocol.Get;
-import io.gramme.replica.vnode.VnodeProtocol.KeyRead;
-import io.gramme.replica.vnode.VnodeProtocol.Reason;
-import io.gramme.replica.vnode.VnodeProtocol.Stored;
-import io.gramme.replica.vnode.VnodeProtocol.VersionCreated;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.CreateVersion;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.DigestRead;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Get;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.KeyRead;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Stored;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.VersionCreated;
 import org.junit.jupiter.api.Test;
 
 /** Reads and writes of keys at one vnode. */

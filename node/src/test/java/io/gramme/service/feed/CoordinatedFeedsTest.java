@@ -35,7 +35,7 @@ import io.gramme.replica.changes.LogServer;
 import io.gramme.replica.vnode.MemoryVnodes;
 import io.gramme.replica.vnode.RecordRules;
 import io.gramme.replica.vnode.TestNodes;
-import io.gramme.replica.vnode.VnodeProtocol.MergeCause;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.MergeCause;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.service.NodeView;

@@ -16,7 +16,7 @@ import io.gramme.core.model.Blob;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.quorum.Quorum;
 import io.gramme.core.ring.Ring;
-import io.gramme.replica.vnode.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.service.query.Queries.Insufficient;
 import io.gramme.service.query.Queries.Outcome;

@@ -23,16 +23,17 @@ import io.gramme.core.ring.TransferMarks;
 import io.gramme.platform.stats.NodeStats;
 import io.gramme.replica.vnode.CommandGuard;
 import io.gramme.replica.vnode.Fences;
+import io.gramme.replica.vnode.IndexPageReader;
 import io.gramme.replica.vnode.MemoryVnodes;
 import io.gramme.replica.vnode.NodeSearch;
-import io.gramme.replica.vnode.QueryProtocol.SearchPartitions;
 import io.gramme.replica.vnode.RecordRules;
 import io.gramme.replica.vnode.TestNodes;
 import io.gramme.replica.vnode.VerifiedReplicas;
-import io.gramme.replica.vnode.VnodeProtocol;
-import io.gramme.replica.vnode.VnodeProtocol.MergeCause;
-import io.gramme.replica.vnode.VnodeProtocol.Reason;
-import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.replica.vnode.protocol.QueryProtocol.SearchPartitions;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.MergeCause;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.ReadPlan;
 import io.gramme.request.coordination.Refusal;
@@ -299,7 +300,10 @@ final class QueriedRing implements QueryEffect.Shell {
     boolean isVerified = !unverified.contains(node);
     if (!search.readsTerms())
       return search.commands(UNUSED).stream()
-          .map(it -> it.answer(store(node, it.partition()), node, isVerified, nowMillis))
+          .map(
+              it ->
+                  IndexPageReader.answer(
+                      it, store(node, it.partition()), node, isVerified, nowMillis))
           .toList();
     Fences open = new Fences();
     search.targets().forEach(it -> open.adopt(it.partition(), 0));

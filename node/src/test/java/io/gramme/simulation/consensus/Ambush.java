@@ -1,9 +1,9 @@
 package io.gramme.simulation.consensus;
 
 import io.gramme.core.model.NodeId;
-import io.gramme.replica.vnode.VnodeProtocol.Command;
-import io.gramme.replica.vnode.VoteProtocol.Accept;
-import io.gramme.replica.vnode.VoteProtocol.Prepare;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Accept;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Prepare;
 import io.gramme.simulation.Event;
 import io.gramme.simulation.Fault;
 import io.gramme.simulation.Machine;

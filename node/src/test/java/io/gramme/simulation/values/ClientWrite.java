@@ -4,7 +4,6 @@ import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.ring.Ring;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOutcome;
-import io.gramme.request.coordination.WriteRound;
 import io.gramme.simulation.KeyValue;
 import io.gramme.simulation.Machine;
 import io.gramme.simulation.NodeProcess;
@@ -151,7 +150,7 @@ final class ClientWrite {
   }
 
   private static boolean isUnperformed(Refusal why) {
-    return !why.mayBeApplied() && !why.equals(new Refusal.NotReady(WriteRound.NO_COORDINATOR));
+    return !why.mayBeApplied() && !why.equals(new Refusal.NotReady(Refusal.NO_COORDINATOR));
   }
 
   private void retry() {

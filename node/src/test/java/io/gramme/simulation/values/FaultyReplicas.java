@@ -10,17 +10,18 @@ import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.repair.ReplyTo;
 import io.gramme.replica.hints.HintProtocol;
-import io.gramme.replica.vnode.MaintenanceProtocol.DeletedKey;
-import io.gramme.replica.vnode.MaintenanceProtocol.MatchingSynced;
-import io.gramme.replica.vnode.MaintenanceProtocol.SyncMatching;
-import io.gramme.replica.vnode.MaintenanceProtocol.TombstonesFound;
-import io.gramme.replica.vnode.QueryProtocol.FindKeys;
-import io.gramme.replica.vnode.VnodeProtocol;
-import io.gramme.replica.vnode.VnodeProtocol.Command;
-import io.gramme.replica.vnode.VnodeProtocol.CreateVersion;
-import io.gramme.replica.vnode.VnodeProtocol.Merge;
-import io.gramme.replica.vnode.VnodeProtocol.MergeCause;
-import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.replica.vnode.IndexPageReader;
+import io.gramme.replica.vnode.protocol.MaintenanceProtocol.DeletedKey;
+import io.gramme.replica.vnode.protocol.MaintenanceProtocol.MatchingSynced;
+import io.gramme.replica.vnode.protocol.MaintenanceProtocol.SyncMatching;
+import io.gramme.replica.vnode.protocol.MaintenanceProtocol.TombstonesFound;
+import io.gramme.replica.vnode.protocol.QueryProtocol.FindKeys;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.CreateVersion;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Merge;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.MergeCause;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import io.gramme.simulation.NodeProcess;
 import io.gramme.simulation.Observer;
 import io.gramme.simulation.PlantedFault;
@@ -158,7 +159,8 @@ final class FaultyReplicas implements Observer {
     if (world.has(PlantedFault.UNVERIFIED_REPLICA_ANSWERS_QUERIES))
       it.replyTo()
           .tell(
-              it.answer(at.replica.store(it.partition()), at.id(), true, at.machine.wallMillis()));
+              IndexPageReader.answer(
+                  it, at.replica.store(it.partition()), at.id(), true, at.machine.wallMillis()));
     else if (world.has(PlantedFault.QUERY_PASSES_FENCE))
       vnode.accept(
           new FindKeys(

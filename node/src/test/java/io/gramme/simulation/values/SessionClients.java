@@ -16,7 +16,7 @@ import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
 import io.gramme.core.ring.Ring;
-import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.RenewalPlan;

@@ -1,0 +1,65 @@
+package io.gramme.request.coordination.running;
+
+import io.gramme.core.causality.WriteIdentity;
+import io.gramme.core.model.NodeId;
+import io.gramme.replica.hints.HintProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
+import io.gramme.request.coordination.running.CoordinationProtocol.ForwardedWrite;
+import io.gramme.request.coordination.running.CoordinationProtocol.WriteAnswered;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * The transport by refs. A message to a node whose address is unknown is lost.
+ *
+ * @param vnodes sends to the vnodes of each node with a known address, including this one
+ * @param hints hint buffers of each node with a known address, including this one
+ * @param coordinators coordinators of the other nodes
+ * @param withoutIdentities nodes of an earlier version, which cannot read the identity of a write
+ */
+record ActorTransport(
+    Map<NodeId, Consumer<VnodeProtocol.Command>> vnodes,
+    Map<NodeId, ActorRef<HintProtocol.Command>> hints,
+    Map<NodeId, ActorRef<ForwardedWrite>> coordinators,
+    Set<NodeId> withoutIdentities,
+    ActorRef<VnodeProtocol.Reply> replies,
+    ActorRef<VnodeProtocol.Reply> ignoredReplies,
+    ActorRef<WriteAnswered> forwardAnswers)
+    implements Transport {
+
+  ActorTransport {
+    vnodes = Map.copyOf(vnodes);
+    hints = Map.copyOf(hints);
+    coordinators = Map.copyOf(coordinators);
+    withoutIdentities = Set.copyOf(withoutIdentities);
+  }
+
+  @Override
+  public void sendToVnode(NodeId node, VnodeProtocol.Command command) {
+    Consumer<VnodeProtocol.Command> sender = vnodes.get(node);
+    if (sender != null) sender.accept(command);
+  }
+
+  @Override
+  public void sendToHints(NodeId node, HintProtocol.Command command) {
+    send(hints.get(node), command);
+  }
+
+  @Override
+  public void forward(NodeId node, ForwardedWrite write) {
+    send(
+        coordinators.get(node),
+        withoutIdentities.contains(node) ? write.with(WriteIdentity.NONE) : write);
+  }
+
+  @Override
+  public void answer(ForwardedWrite write, WriteAnswered answer) {
+    write.replyTo().tell(answer);
+  }
+
+  private static <T> void send(ActorRef<T> ref, T message) {
+    if (ref != null) ref.tell(message);
+  }
+}

@@ -1,0 +1,305 @@
+package io.gramme.request.coordination.running;
+
+import io.gramme.core.model.NodeId;
+import io.gramme.platform.stats.Metric;
+import io.gramme.platform.stats.NodeStats;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
+import io.gramme.request.coordination.Reach;
+import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.coordination.ReadPlan;
+import io.gramme.request.coordination.Refusal;
+import io.gramme.request.coordination.Trace;
+import io.gramme.request.coordination.WriteOutcome;
+import io.gramme.request.coordination.WritePlan;
+import io.gramme.request.coordination.running.CoordinationProtocol.ForwardedWrite;
+import io.gramme.request.coordination.running.CoordinationProtocol.WriteAnswered;
+import io.gramme.request.coordination.write.CoordinatorChoice;
+import io.gramme.request.coordination.write.WriteIdentities;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/**
+ * The requests that one node coordinates. It admits them up to a limit, gives each an actor, and
+ * passes responses to it. It acts only through its ports, so {@link Coordinators} and the cluster
+ * simulation run the same code. Not thread-safe.
+ *
+ * @param <A> the address of a request's actor
+ */
+public final class RunningRequests<A> {
+
+  /**
+   * The number of actors that wait for another request, because to start and to stop one takes
+   * longer than many requests need. Each takes about two kilobytes.
+   */
+  private static final int MAX_IDLE = 512;
+
+  /**
+   * The clocks of the node.
+   *
+   * @param wallMillis the wall clock, for deadlines
+   * @param nanos a clock that never goes back, for response times
+   * @param identities gives each write its time
+   */
+  public record Clocks(LongSupplier wallMillis, LongSupplier nanos, WriteIdentities identities) {}
+
+  /** A request's actor, its permit, and the measurement of its first response. */
+  private record Running<A>(
+      A actor, RequestLimiter.Permit permit, AdaptiveTimeout.Measurement measurement) {}
+
+  private final CoordinationSettings settings;
+  private final Clocks clocks;
+  private final RequestActors<A> actors;
+  private final NodeStats stats;
+  private final RequestLimiter limiter;
+  private final PeerByteBudget budget;
+  private final AdaptiveTimeout adaptiveTimeout;
+  private final Map<Long, Running<A>> running = new HashMap<>();
+
+  /** The last actor that ended a request is the next to begin one. */
+  private final Deque<A> idle = new ArrayDeque<>();
+
+  private int requestsLimit;
+  private volatile ReplicaRouter router;
+  private long lastRequest;
+
+  /** No requests, on a node that reaches only itself. */
+  public RunningRequests(
+      CoordinationSettings settings,
+      Coordinators.ChangeLimits limits,
+      Clocks clocks,
+      RequestActors<A> actors,
+      Transport transport,
+      NodeStats stats) {
+    this.settings = settings;
+    this.clocks = clocks;
+    this.actors = actors;
+    this.stats = stats;
+    requestsLimit = limits.requestsInFlightLimit();
+    limiter = new RequestLimiter(requestsLimit, limits.bytesInFlightLimit());
+    budget = new PeerByteBudget(settings.bytesToPeersLimit(), clocks.wallMillis());
+    adaptiveTimeout = new AdaptiveTimeout(settings.replicaTimeout(), clocks.nanos());
+    Reach alone = Reach.of(Set.of(settings.self()));
+    router = new ReplicaRouter(settings, alone, transport, budget, stats);
+  }
+
+  public void onRead(Coordinators.Read read) {
+    Optional<RequestLimiter.Permit> permit = limiter.admit();
+    if (permit.isEmpty()) {
+      read.callback().accept(new ReadOutcome.Refused(overloaded()));
+      return;
+    }
+    ReadPlan plan = withAgeOfToken(read.plan()).within(router.reach().reachable());
+    var request =
+        new AdmittedRequest(
+            ++lastRequest,
+            timeoutsOfClient(read.timeout()),
+            permit.get(),
+            router,
+            read.trace(),
+            read.startNanos());
+    begin(
+        request,
+        adaptiveTimeout.begin(),
+        host -> new ReadCoordinator(host, request, plan, read.callback()));
+  }
+
+  private ReadPlan withAgeOfToken(ReadPlan plan) {
+    if (plan.awaited().isNone()) return plan;
+    return plan.withReapingBefore(nowMillis() - settings.tombstoneGrace().toMillis());
+  }
+
+  public void onWrite(Coordinators.Write write) {
+    Optional<Refusal> wrongTime = clocks.identities().refusal(write.plan());
+    if (wrongTime.isPresent()) {
+      write.callback().accept(new WriteOutcome.Refused(wrongTime.get()));
+      return;
+    }
+    Reach reach = router.reach();
+    WritePlan plan = clocks.identities().identify(write.plan()).within(reach.reachable());
+    NodeId self = settings.self();
+    List<NodeId> candidates =
+        CoordinatorChoice.candidates(plan, self, write.fastest(), write.sameZone(), reach);
+    if (write.trace().isOn() && !candidates.isEmpty()) {
+      NodeId first = candidates.get(0);
+      String reason =
+          CoordinatorChoice.reason(plan, self, write.fastest(), write.sameZone(), reach, first);
+      write.trace().note("chose", first, "to coordinate: " + reason);
+    }
+    admit(
+        plan,
+        candidates,
+        timeoutsOfClient(write.timeout()),
+        write.trace(),
+        write.callback(),
+        write.startNanos());
+  }
+
+  /**
+   * Coordinates the write on this node or rejects it: a write is never forwarded twice. A fallback
+   * coordinates even if it can reach a primary that the sender cannot reach. The primary then
+   * receives the version as any other replica does. This node is the origin of a write from an
+   * earlier version, which sends no identity.
+   */
+  public void onForwardedWrite(ForwardedWrite write) {
+    NodeId self = settings.self();
+    Transport transport = router.transport();
+    boolean isFromEarlierVersion = write.plan().identity().isNone();
+    admit(
+        isFromEarlierVersion ? clocks.identities().identify(write.plan()) : write.plan(),
+        CoordinatorChoice.ofForwarded(write.plan(), self),
+        RequestTimeouts.ofForwarded(write.deadlineMillis(), adaptiveTimeout.current(), nowMillis()),
+        Trace.NONE,
+        outcome -> {
+          WriteOutcome readable = isFromEarlierVersion ? outcome.forEarlierVersion() : outcome;
+          transport.answer(write, new WriteAnswered(write.request(), self, readable));
+        },
+        System.nanoTime());
+  }
+
+  public void onRun(Coordinators.Run run) {
+    Optional<RequestLimiter.Permit> permit = permitFor(run.payloadBytes(), run.onRefused());
+    if (permit.isEmpty()) return;
+    var request =
+        new AdmittedRequest(
+            ++lastRequest,
+            timeoutsOfClient(run.timeout()),
+            permit.get(),
+            router,
+            run.trace(),
+            run.startNanos());
+    begin(
+        request,
+        adaptiveTimeout.none(),
+        host -> run.coordinator().apply(host, new RequestScope(request, () -> router)));
+  }
+
+  public void onReplied(VnodeProtocol.Reply reply) {
+    deliver(reply.from(), reply.request(), new RequestEvent.Replied(reply));
+  }
+
+  public void onForwardAnswered(WriteAnswered answer) {
+    deliver(answer.from(), answer.request(), new RequestEvent.ForwardAnswered(answer));
+  }
+
+  public void onEnded(long request) {
+    Running<A> ended = running.remove(request);
+    if (ended == null) return;
+    if (idle.size() < MAX_IDLE) idle.push(ended.actor());
+    else actors.stop(ended.actor());
+  }
+
+  /** An actor has stopped. If it failed, it has not released its permit. */
+  public void onActorStopped(A actor) {
+    for (var all = running.values().iterator(); all.hasNext(); ) {
+      Running<A> request = all.next();
+      if (!request.actor().equals(actor)) continue;
+      request.permit().release();
+      all.remove();
+    }
+  }
+
+  /** The process of a peer has ended, so it acknowledges nothing any more. */
+  public void onPeerEnded(NodeId peer) {
+    budget.removePeer(peer);
+  }
+
+  /**
+   * The reachable peers or their addresses changed.
+   *
+   * @param reach nodes that a request may ask, including this one
+   */
+  public void onPeersChanged(Reach reach, Transport transport) {
+    Reach before = router.reach();
+    router = new ReplicaRouter(settings, reach, transport, budget, stats);
+    for (NodeId node : before.reachable()) {
+      if (reach.suspects(node)) tellAll(new RequestEvent.NodeSuspected(node));
+      else if (!reach.contains(node)) tellAll(new RequestEvent.NodeLost(node));
+    }
+    for (NodeId node : before.suspected())
+      if (!reach.contains(node) && !reach.suspects(node)) tellAll(new RequestEvent.NodeLost(node));
+  }
+
+  public void onChangeLimits(Coordinators.ChangeLimits limits) {
+    requestsLimit = limits.requestsInFlightLimit();
+    limiter.change(requestsLimit, limits.bytesInFlightLimit());
+  }
+
+  private void admit(
+      WritePlan plan,
+      List<NodeId> candidates,
+      RequestTimeouts timeouts,
+      Trace trace,
+      Consumer<WriteOutcome> callback,
+      long startNanos) {
+    Optional<RequestLimiter.Permit> permit =
+        permitFor(plan.payloadBytes(), why -> callback.accept(new WriteOutcome.Refused(why)));
+    if (permit.isEmpty()) return;
+    var request =
+        new AdmittedRequest(++lastRequest, timeouts, permit.get(), router, trace, startNanos);
+    begin(
+        request,
+        adaptiveTimeout.begin(),
+        host ->
+            new WriteCoordinator(host, request, plan, candidates, clocks.identities(), callback));
+  }
+
+  /** Admits a request that holds a value, or reports the limit that it exceeds. */
+  private Optional<RequestLimiter.Permit> permitFor(long bytes, Consumer<Refusal> onRefused) {
+    Optional<RequestLimiter.Permit> permit = limiter.admit();
+    if (permit.isEmpty()) {
+      onRefused.accept(overloaded());
+      return permit;
+    }
+    if (permit.get().hold(bytes)) return permit;
+    permit.get().release();
+    stats.count(Metric.REQUESTS_OVERLOADED);
+    onRefused.accept(limiter.bytesLimitReached());
+    return Optional.empty();
+  }
+
+  private void begin(
+      AdmittedRequest request,
+      AdaptiveTimeout.Measurement measurement,
+      Function<RequestHost, Coordinator> coordinator) {
+    A actor = idle.isEmpty() ? actors.start() : idle.pop();
+    running.put(request.number(), new Running<>(actor, request.permit(), measurement));
+    actors.tell(actor, new RequestEvent.Begin(request.number(), coordinator));
+  }
+
+  private void deliver(NodeId from, long number, RequestEvent response) {
+    budget.release(from, number);
+    Running<A> request = running.get(RequestScope.requestOf(number));
+    if (request == null) return;
+    request.measurement().stop();
+    actors.tell(request.actor(), response);
+  }
+
+  private void tellAll(RequestEvent event) {
+    running.values().forEach(request -> actors.tell(request.actor(), event));
+  }
+
+  private Refusal overloaded() {
+    stats.count(Metric.REQUESTS_OVERLOADED);
+    return new Refusal.Overloaded(
+        "request limit reached: "
+            + requestsLimit
+            + " in flight on this node. Retry, or use another node");
+  }
+
+  private RequestTimeouts timeoutsOfClient(Duration timeout) {
+    return RequestTimeouts.ofClient(timeout, adaptiveTimeout.current(), nowMillis());
+  }
+
+  private long nowMillis() {
+    return clocks.wallMillis().getAsLong();
+  }
+}

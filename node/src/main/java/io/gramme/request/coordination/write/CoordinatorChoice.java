@@ -1,0 +1,95 @@
+package io.gramme.request.coordination.write;
+
+import io.gramme.core.model.NodeId;
+import io.gramme.request.coordination.Reach;
+import io.gramme.request.coordination.WritePlan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Selects the nodes that may coordinate a write. */
+public final class CoordinatorChoice {
+
+  private CoordinatorChoice() {}
+
+  /** The candidates of a forwarded write: it is never forwarded twice. */
+  public static List<NodeId> ofForwarded(WritePlan plan, NodeId self) {
+    return plan.names(self) ? List.of(self) : List.of();
+  }
+
+  /** The candidates without a preference for a zone. */
+  public static List<NodeId> candidates(
+      WritePlan plan, NodeId self, String fastest, Set<NodeId> reachable) {
+    return candidates(plan, self, fastest, Set.of(), Reach.of(reachable));
+  }
+
+  /**
+   * The reachable candidates, in the order in which they are tried:
+   *
+   * <ol>
+   *   <li>the primary that answered the client's last read first: it is probably fast, and it
+   *       stores what the client read (Dynamo §5)
+   *   <li>this node, if it is a primary
+   *   <li>the primaries in this node's zone, then the other primaries, in the order of the
+   *       preference list
+   *   <li>the fallbacks, in the same order
+   * </ol>
+   *
+   * <p>A fallback therefore coordinates only if no primary is reachable or all of them failed. No
+   * fallback is preferred, not even this node: reads ask the first reachable fallbacks for writes
+   * that the primaries missed.
+   *
+   * <p>If no candidate is reachable, the suspected primaries are tried.
+   *
+   * @param fastest name of the node in the client's context; empty if there is none
+   * @param sameZone primaries in this node's zone; empty without zones
+   */
+  public static List<NodeId> candidates(
+      WritePlan plan, NodeId self, String fastest, Set<NodeId> sameZone, Reach reach) {
+    List<NodeId> candidates = new ArrayList<>(plan.primaries().size() + plan.fallbacks().size());
+    int first = 0;
+    int nearest = 0;
+    for (NodeId primary : plan.primaries()) {
+      if (!isReachable(primary, self, reach)) continue;
+      if (primary.value().equals(fastest)) {
+        candidates.add(0, primary);
+        first++;
+        nearest++;
+      } else if (primary.equals(self)) {
+        candidates.add(first, primary);
+        nearest++;
+      } else if (sameZone.contains(primary)) {
+        candidates.add(nearest++, primary);
+      } else {
+        candidates.add(primary);
+      }
+    }
+    for (NodeId fallback : plan.fallbacks()) {
+      if (isReachable(fallback, self, reach)) candidates.add(fallback);
+    }
+    return candidates.isEmpty()
+        ? plan.primaries().stream().filter(reach::suspects).toList()
+        : candidates;
+  }
+
+  /** The reason for which a candidate is preferred, as text for the client. */
+  public static String reason(
+      WritePlan plan,
+      NodeId self,
+      String fastest,
+      Set<NodeId> sameZone,
+      Reach reach,
+      NodeId candidate) {
+    if (reach.suspects(candidate)) return "a suspected primary, because no other node is left";
+    if (!plan.primaries().contains(candidate)) return "a fallback, because no primary is reachable";
+    if (candidate.value().equals(fastest))
+      return "the primary that responded first to the read of the context";
+    if (candidate.equals(self)) return "this node is a primary";
+    if (sameZone.contains(candidate)) return "the first primary in this node's zone";
+    return "the first reachable primary";
+  }
+
+  private static boolean isReachable(NodeId node, NodeId self, Reach reach) {
+    return node.equals(self) || reach.contains(node);
+  }
+}
