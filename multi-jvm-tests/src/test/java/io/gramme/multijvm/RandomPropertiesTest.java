@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.LinkedHashMap;
@@ -21,6 +22,11 @@ class RandomPropertiesTest {
   @RegisterExtension static final Jvms JVMS = SharedRings.THREE;
 
   private static final int DOCUMENTS = 300;
+  private static final TextNode REMOVAL = TextNode.valueOf("");
+
+  /** Few seeds have an accepted removal, so each run begins with this one. */
+  private static final String REMOVALS = "{\"props\":{\"props\":\"\",\"precommit\":\"\"}}";
+
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final long seed = System.nanoTime();
@@ -31,7 +37,7 @@ class RandomPropertiesTest {
     RandomProperties documents = new RandomProperties(new Random(seed));
     for (int i = 0; i < DOCUMENTS; i++) {
       String bucket = "odd-" + seed + "-" + i;
-      String document = documents.document();
+      String document = i == 0 ? REMOVALS : documents.document();
       NodeResponse response = send(JVMS.node(1 + i % 3), bucket, document);
       String sent = "seed %d, document %d: %s".formatted(seed, i, response);
       assertThat(response.status()).as(sent).isIn(204, 400, 413);
@@ -59,16 +65,23 @@ class RandomPropertiesTest {
   }
 
   private void checkEverywhere() throws IOException {
+    JsonNode defaults = properties(JVMS.node(1), "unchanged-" + seed);
     for (NodeProcess node : JVMS.all())
       for (Map.Entry<String, JsonNode> each : accepted.entrySet()) {
-        NodeResponse response =
-            node.client().send(node.client().request("/buckets/" + each.getKey() + "/props").GET());
-        JsonNode shown = JSON.readTree(response.body()).path("props");
-        for (Map.Entry<String, JsonNode> property : sent(each.getValue()).properties())
-          assertThat(shown.path(property.getKey()))
-              .as("seed %d: %s at %s", seed, each, node)
-              .isEqualTo(property.getValue());
+        JsonNode shown = properties(node, each.getKey());
+        sent(each.getValue())
+            .forEachEntry(
+                (name, value) ->
+                    assertThat(shown.path(name))
+                        .as("seed %d: %s at %s", seed, each, node)
+                        .isEqualTo(value.equals(REMOVAL) ? defaults.path(name) : value));
       }
+  }
+
+  private static JsonNode properties(NodeProcess node, String bucket) throws IOException {
+    NodeResponse response =
+        node.client().send(node.client().request("/buckets/" + bucket + "/props").GET());
+    return JSON.readTree(response.body()).required("props");
   }
 
   /**
