@@ -12,7 +12,6 @@ import io.gramme.service.NodeView;
 import io.gramme.service.backup.BackupService;
 import io.gramme.service.backup.Backups;
 import io.gramme.service.backup.ConditionalWrites;
-import io.gramme.service.backup.CountedImport;
 import io.gramme.service.backup.RecordImport;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.data.CoordinatedKeyValue;
@@ -183,16 +182,16 @@ final class ServiceFactory {
             backup.bytesPerSecond(),
             settings.repair().tombstones().grace()),
         view,
-        new CountedImport(
-            new RecordImport(
+        new RecordImport(
                 view,
                 actors.coordinators(),
                 actors.hints(),
                 actors.admission(),
                 buckets(),
                 new ConditionalWrites(keyValue())::write,
-                system),
-            node.stats().history()));
+                node.stats().history()::countImported,
+                system)
+            ::take);
   }
 
   Admin admin() {

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -41,6 +42,9 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
  * @param admission grants slices for background work
  * @param buckets records the features that the imported records use
  * @param rounds implements {@link ConditionalWrites#write}
+ * @param counter adds merged records to the rate of writes; consensus rounds count themselves.
+ *     Imports are no part of the latency of clients, by which admission control would slow them for
+ *     their own load
  * @param system the actor system
  */
 public record RecordImport(
@@ -50,6 +54,7 @@ public record RecordImport(
     ActorRef<Admission.Command> admission,
     Buckets buckets,
     Function<RecordBatch, CompletionStage<List<Optional<Refusal>>>> rounds,
+    IntConsumer counter,
     ActorSystem<?> system) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -141,6 +146,7 @@ public record RecordImport(
     repairs.forEach(hints::tell);
     Optional<PendingRecord> failed = records.stream().filter(each -> !each.hasQuorum()).findFirst();
     if (failed.isPresent()) return failed.get().failure();
+    counter.accept(records.size());
     return imported(
         records.size(),
         repairs.stream().map(each -> each.target().value()).distinct().sorted().toList());

@@ -48,6 +48,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -77,6 +78,7 @@ class RecordImportTest {
   private final TestProbe<Admission.Command> admission = kit.createTestProbe();
   private final TestProbe<BucketKeeper.Command> keeper = kit.createTestProbe();
   private final CompletableFuture<List<Optional<Refusal>>> rounds = new CompletableFuture<>();
+  private final AtomicInteger counted = new AtomicInteger();
   private final RecordImport recordImport =
       new RecordImport(
           view,
@@ -85,6 +87,7 @@ class RecordImportTest {
           admission.ref(),
           new GossipedBuckets(view, keeper.ref(), kit.scheduler()),
           batch -> rounds,
+          counted::addAndGet,
           kit.system());
 
   @BeforeAll
@@ -118,6 +121,7 @@ class RecordImportTest {
     for (Merge each : List.of(first, first, second))
       each.replyTo().tell(new VnodeProtocol.Stored(each.request(), ANN));
     assertThat(taken.join()).isInstanceOf(AdminResult.Done.class);
+    assertThat(counted).hasValue(2);
   }
 
   @Test
@@ -133,6 +137,7 @@ class RecordImportTest {
               return taken.isDone();
             });
     assertThat(taken.join()).isInstanceOf(AdminResult.NoAnswer.class);
+    assertThat(counted).hasValue(0);
     hints.expectMessage(new HintProtocol.RequireRepair(ANN, merge.partition()));
   }
 
