@@ -116,7 +116,8 @@ class ImportEngineTest {
     ImportRun continued = copy("a", items);
 
     assertThat(stopped.exit()).isEqualTo(1);
-    assertThat(stopped.out()).isEqualTo("Incomplete, after 128 keys: 127 copied; 1 rejected.");
+    assertThat(stopped.out())
+        .isEqualTo("Incomplete, after at least 128 keys: 127 copied; 1 rejected.");
     assertThat(stopped.err()).contains("the disk is full");
     assertThat(continued.err()).contains("after 128 keys", "2 keys are not copied");
     assertThat(continued.out()).startsWith("400 keys");

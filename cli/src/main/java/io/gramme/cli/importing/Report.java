@@ -79,7 +79,7 @@ final class Report {
     Optional<String> error = stop.map(Throwable::getMessage).or(this::problemSentence);
     if (options.isJson()) console.document(document(stop.isEmpty(), error));
     else if (stop.isEmpty()) console.line(counts.text() + ".");
-    else if (counts.total() > 0) console.line("Incomplete, after " + counts.text() + ".");
+    else if (counts.total() > 0) console.line("Incomplete, after at least " + counts.text() + ".");
     if (stop.isPresent() && !options.isVerifying()) problemSentence().ifPresent(console::errorLine);
     error.ifPresent(console::errorLine);
     if (stop.filter(it -> it.exit() == Exit.UNREACHABLE).isPresent()
