@@ -41,8 +41,7 @@ public final class RestoreResource {
           "the ring stores keys there, so a restore does not change the properties; use the"
               + " command props\n");
   private static final Response UNCOVERED =
-      Response.text(503, "some partitions cannot be read from a quorum of verified replicas\n")
-          .with("Retry-After", "1");
+      Response.text(503, KeyPresence.UNKNOWN + "\n").with("Retry-After", "1");
 
   /** A type that exists, or one of its buckets. */
   private record Subject(String type, Optional<BucketPath> bucket, BucketProperties properties) {
