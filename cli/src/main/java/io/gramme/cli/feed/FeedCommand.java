@@ -1,7 +1,6 @@
 package io.gramme.cli.feed;
 
 import io.gramme.cli.keys.KeyCommands;
-import io.gramme.cli.keys.ObjectPath;
 import io.gramme.cli.session.Action;
 import io.gramme.cli.session.Action.Argument;
 import io.gramme.cli.session.Action.Option;
@@ -9,6 +8,7 @@ import io.gramme.cli.session.Action.ParsedArguments;
 import io.gramme.cli.session.FailoverSession;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.session.ObjectPath;
 import io.gramme.cli.session.StoppedException;
 import java.util.List;
 import java.util.Optional;

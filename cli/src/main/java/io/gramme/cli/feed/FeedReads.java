@@ -1,9 +1,9 @@
 package io.gramme.cli.feed;
 
-import io.gramme.cli.keys.ObjectPath;
 import io.gramme.cli.keys.QueryResults;
 import io.gramme.cli.session.FailoverSession;
 import io.gramme.cli.session.NodeResponse.Exit;
+import io.gramme.cli.session.ObjectPath;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
 import io.gramme.cli.session.StoppedException;

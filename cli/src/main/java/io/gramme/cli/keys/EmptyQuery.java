@@ -2,6 +2,7 @@ package io.gramme.cli.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gramme.cli.session.NodeResponse;
+import io.gramme.cli.session.ObjectPath;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.core.codec.PercentCode;
 import io.gramme.core.index.IndexName;

@@ -3,6 +3,7 @@ package io.gramme.cli.keys;
 import io.gramme.cli.session.Action;
 import io.gramme.cli.session.Action.Argument;
 import io.gramme.cli.session.Action.ParsedArguments;
+import io.gramme.cli.session.ObjectPath;
 import java.util.List;
 
 /** The command that lists buckets and keys. */

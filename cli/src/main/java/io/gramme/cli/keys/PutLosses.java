@@ -1,6 +1,7 @@
 package io.gramme.cli.keys;
 
 import io.gramme.cli.session.Action.ParsedArguments;
+import io.gramme.cli.session.ObjectPath;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -8,6 +8,7 @@ import io.gramme.cli.session.FailoverSession;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.ObjectPath;
 import io.gramme.core.codec.PercentCode;
 import io.gramme.core.index.IndexName;
 import io.gramme.core.model.Blob;

@@ -6,6 +6,7 @@ import io.gramme.cli.session.Action.ParsedArguments;
 import io.gramme.cli.session.FailoverSession;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.session.ObjectPath;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.gramme.cli.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gramme.cli.session.ObjectPath;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
 import java.util.List;

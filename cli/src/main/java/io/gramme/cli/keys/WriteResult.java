@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.ObjectPath;
 import io.gramme.cli.session.ObjectResponse;
 import io.gramme.documents.ErrorReason;
 import org.apache.hc.core5.http.HttpStatus;

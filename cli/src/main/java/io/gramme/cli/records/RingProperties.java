@@ -3,10 +3,10 @@ package io.gramme.cli.records;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.gramme.cli.keys.ObjectPath;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.ObjectPath;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
 import io.gramme.cli.session.StoppedException;
@@ -87,8 +87,7 @@ public record RingProperties(
     while (page.buckets().isEmpty() && page.keys().isEmpty()) {
       if (!page.isComplete())
         throw new StoppedException(
-            NodeResponse.Exit.UNREACHABLE,
-            cannot(what) + ": some partitions cannot be read from a quorum of verified replicas");
+            NodeResponse.Exit.UNREACHABLE, cannot(what) + ": " + KeyPresence.UNKNOWN);
       if (page.continuation().isEmpty()) return false;
       String continuation = PercentCode.encode(Blob.utf8(page.continuation().get()));
       page = Documents.read(done(what, get(path + "&continuation=" + continuation)), Page.class);

@@ -1,4 +1,4 @@
-package io.gramme.cli.keys;
+package io.gramme.cli.session;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +41,7 @@ public record ObjectPath(String type, String bucket, String key) {
    *
    * @throws IllegalArgumentException if the text has no bucket or no key
    */
-  static ObjectPath ofKey(String text, String type, boolean isEncoded) {
+  public static ObjectPath ofKey(String text, String type, boolean isEncoded) {
     ObjectPath objectPath = parse(text, type, isEncoded);
     if (objectPath.bucket.isEmpty() || objectPath.key.isEmpty())
       throw new IllegalArgumentException("the command needs BUCKET/KEY, for example carts/ann");
@@ -79,7 +79,7 @@ public record ObjectPath(String type, String bucket, String key) {
   }
 
   /** Returns the path of batches. */
-  String batchPath() {
+  public String batchPath() {
     return bucketsPath() + "/" + bucket + "/batch";
   }
 
@@ -109,7 +109,7 @@ public record ObjectPath(String type, String bucket, String key) {
    *
    * @throws IllegalArgumentException if {@code isEncoded} is true and the text is not encoded
    */
-  static String encoded(String text, boolean isEncoded) {
+  public static String encoded(String text, boolean isEncoded) {
     if (!isEncoded) return escaped(text);
     if (!text.matches("([A-Za-z0-9._~*+!$'(),:;=@-]|%[0-9A-Fa-f]{2})*"))
       throw new IllegalArgumentException(
