@@ -15,7 +15,7 @@ record Accidents(Release ring, WritingClient client) {
   void deleteAllPods() {
     for (int age : List.of(0, 30)) {
       Lab.delayNames(age);
-      Lab.run("kubectl delete pod " + String.join(" ", ring.pods()));
+      Lab.delete(ring.pods());
       for (String pod : ring.pods())
         Lab.until(
             pod + " and its name are back",

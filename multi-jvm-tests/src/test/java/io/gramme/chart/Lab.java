@@ -118,7 +118,19 @@ final class Lab {
 
   /** Stops pods. No new pod starts before {@link #start} or {@link #startAll}. */
   static void hold(String... pods) {
-    run("kubectl cordon lab; kubectl delete pod " + String.join(" ", pods));
+    run("kubectl cordon lab");
+    delete(List.of(pods));
+  }
+
+  /** Waits by itself, because kubectl 1.34 can wait forever for a new pod of the same name. */
+  static void delete(List<String> pods) {
+    List<String> deleted = pods.stream().map(Lab::idOf).toList();
+    run("kubectl delete --wait=false pod " + String.join(" ", pods));
+    until(pods + " have ended", () -> pods.stream().map(Lab::idOf).noneMatch(deleted::contains));
+  }
+
+  private static String idOf(String pod) {
+    return pod(pod).at("/metadata/uid").asText();
   }
 
   static void start(String pod) {
