@@ -85,7 +85,9 @@ class ReportedSuccessTest {
   List<DynamicTest> failsWarnsOrReportsTheTruth() throws Exception {
     for (State state : State.values()) create(state);
     write(State.HEALTHY, State.EMPTY_BUCKET, State.SECOND_RUN, State.CUT_OFF);
-    run(State.HEALTHY);
+    // The commands share a process with the nodes. All at once can delay the heartbeats so much
+    // that the member counts as cut off.
+    for (Row<?> row : ROWS) checks.add(run(row, State.HEALTHY));
     run(State.EMPTY_BUCKET, State.SECOND_RUN);
 
     ring.separate(ReportedCell.MEMBER, 0, 1);
