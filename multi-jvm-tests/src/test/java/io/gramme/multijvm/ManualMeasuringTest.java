@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The programs of the page "Measuring" that need three nodes. */
+/** The programs of the page "Measuring" that run beside a ring of three. */
 @ExtendWith(Manual.class)
 @TestMethodOrder(OrderAnnotation.class)
 @Tag("long")
@@ -48,5 +48,19 @@ record ManualMeasuringTest(DocumentationRun run) {
     assertThat(run.typed(MEASURING.command("scripts/measure-healing")).text())
         .contains("200 keys of 1024 bytes")
         .containsPattern("(?m)^ +20 +20 ");
+  }
+
+  @Test
+  @Order(4)
+  void measuresCopiesWithTheirOwnNodes() {
+    assertThat(run.typed("scripts/measure-export --keys 1000").text()).contains("| 1,000 |");
+    assertThat(run.typed("scripts/measure-mirror --keys 200 --seconds 0").text())
+        .contains("| 200 |");
+    Ports ports = Ports.free();
+    String otherPorts =
+        "GRAMME_DEV_HTTP_PORT=%d GRAMME_DEV_PB_PORT=%d GRAMME_DEV_ARTERY_PORT=%d"
+            .formatted(ports.http(0), ports.pb(0), ports.artery(0));
+    assertThat(run.typed(otherPorts + " scripts/measure-bulk --rows 200").text())
+        .contains("| import |", "| empty |");
   }
 }
