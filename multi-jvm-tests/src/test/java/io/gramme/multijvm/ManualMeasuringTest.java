@@ -53,14 +53,14 @@ record ManualMeasuringTest(DocumentationRun run) {
   @Test
   @Order(4)
   void measuresCopiesWithTheirOwnNodes() {
-    assertThat(run.typed("scripts/measure-export --keys 1000").text()).contains("| 1,000 |");
-    assertThat(run.typed("scripts/measure-mirror --keys 200 --seconds 0").text())
-        .contains("| 200 |");
+    assertThat(run.typed(MEASURING.command("scripts/measure-export")).text()).contains("| 1,000 |");
+    assertThat(run.typed(MEASURING.command("scripts/measure-mirror")).text()).contains("| 200 |");
+    // Its ring takes the ports of the development cluster, which runs here.
     Ports ports = Ports.free();
     String otherPorts =
         "GRAMME_DEV_HTTP_PORT=%d GRAMME_DEV_PB_PORT=%d GRAMME_DEV_ARTERY_PORT=%d"
             .formatted(ports.http(0), ports.pb(0), ports.artery(0));
     assertThat(run.typed(otherPorts + " scripts/measure-bulk --rows 200").text())
-        .contains("| import |", "| empty |");
+        .contains("| import |", "| export |", "| empty |");
   }
 }

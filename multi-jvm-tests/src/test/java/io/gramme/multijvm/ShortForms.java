@@ -38,6 +38,8 @@ record ShortForms(Map<String, String> appended) {
             Map.entry("scripts/fuzz", "--requests 300 --threads 4"),
             Map.entry("scripts/measure-listing", "--keys 300"),
             Map.entry("scripts/measure-healing --keys 100000", "--keys 200 --differing 20"),
+            Map.entry("scripts/measure-export --keys 1000000", "--keys 1000"),
+            Map.entry("scripts/measure-mirror --keys 1000000", "--keys 200 --seconds 0"),
             Map.entry("scripts/measure-transfer", "--keys 300 --baseline 1 --warmup 1"),
             Map.entry("scripts/measure-engines --keys 1000000", FEW_KEYS),
             Map.entry("scripts/measure-engines --keys 10000000 --dir /var/tmp/engines", FEW_KEYS)));
