@@ -145,6 +145,16 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .resideInAPackage("org.apache.pekko..");
 
+  /** This is the only module with rules whose class path has the command line. */
+  @Test
+  void packagesOfCommandLineFormNoCycle() {
+    packagesFormNoCycle.check(
+        new ClassFileImporter()
+            .withImportOption(new DoNotIncludeTests())
+            .withImportOption(location -> !location.contains("-tests.jar"))
+            .importPackages("io.gramme.cli"));
+  }
+
   /**
    * All uses of Pekko's internals in these modules and in {@code node}. Each can break with an
    * upgrade of Pekko, so the list only shrinks. ARCHITECTURE gives the reasons.
