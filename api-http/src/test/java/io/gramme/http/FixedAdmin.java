@@ -97,6 +97,11 @@ final class FixedAdmin implements Admin {
   }
 
   @Override
+  public Optional<String> ringIdentity() {
+    return self().ringId();
+  }
+
+  @Override
   public long ringEpoch() {
     return epoch;
   }

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param ringEpoch 0 without a ring. It is absent until the node has read its journal, so that
  *     other nodes do not count it as one without a ring
  * @param ringRoot the id of the first version of its ring
+ * @param ringId the identity of its ring; absent while it knows none, and for a released version
  * @param newRingReplicas the replicas of a ring that it would create; absent if it has a ring
  * @param formats the numbers of the formats {@code wire} and {@code disk}, and 1 for each feature.
  *     A later version can add values of other types
@@ -29,6 +30,7 @@ public record NodeSelf(
     @JsonUnwrapped NodeIdentity identity,
     Optional<Long> ringEpoch,
     Optional<String> ringRoot,
+    Optional<String> ringId,
     Optional<Integer> newRingReplicas,
     Map<String, Object> formats,
     String version,
@@ -81,6 +83,7 @@ public record NodeSelf(
         identity,
         ringEpoch,
         ringRoot,
+        ringId,
         newRingReplicas,
         formats,
         version,

@@ -73,6 +73,9 @@ public interface Admin {
    */
   long ringEpoch();
 
+  /** The identity of the ring; empty while the node knows none. It is cheap, and never changes. */
+  Optional<String> ringIdentity();
+
   /** {@code host:port} of the HTTP interfaces of this node and of the ring members. */
   Set<String> addresses();
 

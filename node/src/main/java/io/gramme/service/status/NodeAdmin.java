@@ -245,6 +245,11 @@ public final class NodeAdmin implements Admin {
   }
 
   @Override
+  public Optional<String> ringIdentity() {
+    return Optional.of(view.state()).filter(it -> !it.isBlank()).map(it -> it.root().hex());
+  }
+
+  @Override
   public Set<String> addresses() {
     Set<String> all = new TreeSet<>(Set.of(descriptor.http()));
     RingReport report = new RingReport(view);
@@ -333,6 +338,7 @@ public final class NodeAdmin implements Admin {
         descriptor.document(),
         view.isStateRead() ? Optional.of(ringEpoch()) : Optional.empty(),
         Optional.of(view.state()).filter(it -> !it.isBlank()).map(it -> it.root().hex()),
+        ringIdentity(),
         Optional.of(newRingReplicas).filter(it -> view.state().isBlank()),
         view.formats().document(),
         BuildVersion.OURS.number(),
