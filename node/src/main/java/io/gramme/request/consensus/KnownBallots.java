@@ -2,22 +2,39 @@ package io.gramme.request.consensus;
 
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.TimeUnit;
 
 /**
- * For each partition, the highest ballot that this node has used or that has outbid it. It only
- * saves rejections: a replica promises each number once, so any ballot is safe. Thread-safe.
+ * For each partition, the highest ballot that this node has used or that has outbid it. A replica
+ * promises each number once, so any ballot is safe. Thread-safe.
+ *
+ * <p>Ballots follow the time in microseconds. Revisions therefore also grow where no promise has
+ * survived: after a restore, and in a second ring.
  */
 final class KnownBallots {
+  /** Each jump to the time costs the replicas a sync of their ceiling, so ballots may lag. */
+  private static final long MAX_LAG_MICROS = TimeUnit.MINUTES.toMicros(1);
+
+  /** The year 2112. A wrong clock leaves room for revisions that fit a JavaScript number. */
+  private static final long MAX_MICROS = 1L << 52;
 
   private final ConcurrentMap<Integer, Long> highest = new ConcurrentHashMap<>();
 
   /**
-   * A ballot above all known ones.
+   * A ballot above all known ones. The first one after a start has no lag.
    *
    * @param promised highest promise of this node's own replica
+   * @param nowMillis milliseconds since 1970
    */
-  long next(int partition, long promised) {
-    return highest.merge(partition, promised + 1, (known, least) -> Math.max(known + 1, least));
+  long next(int partition, long promised, long nowMillis) {
+    long micros = Math.min(TimeUnit.MILLISECONDS.toMicros(nowMillis), MAX_MICROS);
+    return highest.merge(
+        partition,
+        Math.max(promised + 1, micros),
+        (known, first) -> {
+          long following = Math.max(known, promised) + 1;
+          return following < micros - MAX_LAG_MICROS ? micros : following;
+        });
   }
 
   void observe(int partition, long ballot) {

@@ -215,7 +215,8 @@ final class RoundRunner implements ConsensusEffect.Shell {
     }
     long ballot =
         isInQueue
-            ? node.ballots().next(plan.partition(), local.highestPromise(plan.partition()))
+            ? node.ballots()
+                .next(plan.partition(), local.highestPromise(plan.partition()), local.wallMillis())
             : 0;
     explanation.planned(replicas.get());
     HybridClock clock = local.clock();

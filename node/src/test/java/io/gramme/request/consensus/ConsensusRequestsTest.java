@@ -89,13 +89,20 @@ class ConsensusRequestsTest {
         .containsExactly("plans", "asked", "answered", "asked", "stored", "told the client");
   }
 
+  /** The node may have started from a backup, whose promises are below the lost revisions. */
+  @Test
+  void beginsWithTheTimeAsItsBallot() {
+    submit(PUT);
+    assertThat(prepared().ballot()).isEqualTo(NOW * 1_000);
+  }
+
   @Test
   void retriesAboveBallotThatHasOutbidIt() {
     submit(PUT);
     Prepare first = prepared();
-    first.replyTo().tell(new Outbid(first.request(), ANN, 500));
+    first.replyTo().tell(new Outbid(first.request(), ANN, first.ballot() + 500));
     Prepare second = prepared();
-    assertThat(second.ballot()).isEqualTo(501);
+    assertThat(second.ballot()).isEqualTo(first.ballot() + 501);
     assertThat(second.request()).isNotEqualTo(first.request());
     assertThat(stats.total(Metric.CONSENSUS_RETRIES)).isEqualTo(1);
   }
