@@ -22,8 +22,10 @@ import io.gramme.storage.records.NodeTerms;
 import io.gramme.storage.records.Store;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
@@ -41,6 +43,7 @@ public final class IndexPageReader {
   private final IndexScan scan;
   private final long nowMillis;
   private final List<TermEntry> entries = new ArrayList<>();
+  private final Set<TermEntry> contested = new HashSet<>();
   private TermEntry last;
   private boolean isEnd = true;
   private int scanned;
@@ -93,16 +96,15 @@ public final class IndexPageReader {
         scan.after(),
         (entry, partition, value) -> {
           boolean exists = !value.hasExpired(nowMillis) && isAsked.test(partition);
-          boolean mayBeHidden =
-              exists
-                  && value.hasSiblings()
-                  && scan.query().reconciliation() != Reconciliation.KEEP_SIBLINGS;
+          boolean mayBeHidden = exists && value.hasSiblings() && !reader.keepsSiblings();
           Optional<Siblings> stored =
               mayBeHidden
                   ? terms.siblingsOf(partition, new Key(scan.bucket(), entry.key()))
                   : Optional.empty();
           boolean isAdded =
-              stored.isPresent() ? reader.add(entry, stored.get()) : reader.add(entry, exists, 0);
+              stored.isPresent()
+                  ? reader.add(entry, stored.get())
+                  : reader.add(entry, exists, value.hasSiblings(), 0);
           if (!isAdded) return false;
           if (reader.entries.size() > partitions.size()) partitions.add(partition);
           return true;
@@ -111,7 +113,7 @@ public final class IndexPageReader {
   }
 
   private IndexPage page() {
-    return new IndexPage(entries, last, isEnd);
+    return new IndexPage(entries, last, isEnd, contested);
   }
 
   /** The lowest key that is in the range and after the position. */
@@ -140,11 +142,22 @@ public final class IndexPageReader {
   }
 
   private boolean add(TermEntry entry, Siblings stored) {
-    boolean exists = scan.query().entriesOf(entry.key(), stored, nowMillis).contains(entry);
-    return add(entry, exists, stored.maxEncodedBytes());
+    boolean isContested =
+        stored.size() > 1
+            && keepsSiblings()
+            && !stored.versions().stream().allMatch(it -> has(Siblings.of(it), entry));
+    return add(entry, has(stored, entry), isContested, stored.maxEncodedBytes());
   }
 
-  private boolean add(TermEntry entry, boolean exists, long recordBytes) {
+  private boolean has(Siblings siblings, TermEntry entry) {
+    return scan.query().entriesOf(entry.key(), siblings, nowMillis).contains(entry);
+  }
+
+  private boolean keepsSiblings() {
+    return scan.query().reconciliation() == Reconciliation.KEEP_SIBLINGS;
+  }
+
+  private boolean add(TermEntry entry, boolean exists, boolean isContested, long recordBytes) {
     if ((scanned > 0 && isFull()) || (exists && isTooLong(entry))) {
       isEnd = false;
       return false;
@@ -154,6 +167,7 @@ public final class IndexPageReader {
     last = entry;
     if (exists && passesFilter(entry)) {
       entries.add(entry);
+      if (isContested) contested.add(entry);
       entryBytes += entry.size();
     }
     return true;

@@ -135,7 +135,8 @@ public final class NodeSearch {
     if (parts.isEmpty()) return;
     // At the end, no receiver reads the position.
     TermEntry last = found.page().isEnd() ? TermEntry.START : found.page().last();
-    var all = new TermsOfNode(node.id(), parts, last, found.page().isEnd());
+    var all =
+        new TermsOfNode(node.id(), parts, last, found.page().isEnd(), found.page().contested());
     if (search.isShared()) replies.add(all);
     else replies.addAll(all.split());
   }

@@ -27,7 +27,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Creates one page of a query from R primaries of each partition. An entry that all of them have is
- * a result. If they differ, a read of the key decides, and repairs them.
+ * a result. If they differ or have siblings, a read of the key decides, and repairs them.
  *
  * <pre>
  *   merging ── page is full, range has ended, too few replicas, deadline ──► finished

@@ -63,7 +63,7 @@ final class PageEntries {
     return !isFull() && reads.size() < MAX_READS;
   }
 
-  /** Adds an entry that all replicas have. */
+  /** Adds an entry that needs no read. */
   void add(TermEntry entry) {
     bytes += entry.size();
     waiting.add(entry);
@@ -71,7 +71,7 @@ final class PageEntries {
   }
 
   /**
-   * Adds an entry that some replicas lack.
+   * Adds an entry that needs a read.
    *
    * @return whether its key needs a new read
    */

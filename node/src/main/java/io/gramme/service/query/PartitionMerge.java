@@ -29,7 +29,7 @@ final class PartitionMerge {
   /**
    * An entry of at least one replica.
    *
-   * @param toRead the replicas that were compared, if some of them lack the entry; else none
+   * @param toRead the replicas that were compared, if their entries do not decide; else none
    */
   record Candidate(TermEntry entry, List<NodeId> toRead) {}
 
@@ -196,7 +196,7 @@ final class PartitionMerge {
     boolean areEqual = true;
     for (int i = 1; i < entries.size(); i++) areEqual &= first.equals(entries.get(i));
     if (areEqual) {
-      for (TermEntry entry : first) candidates.add(new Candidate(entry, List.of()));
+      for (TermEntry entry : first) candidates.add(ofAll(entry, compared));
       return;
     }
     SortedMap<TermEntry, Integer> copies = new TreeMap<>(merged.order());
@@ -204,6 +204,16 @@ final class PartitionMerge {
       for (TermEntry entry : own) copies.merge(entry, 1, Integer::sum);
     copies.forEach(
         (entry, count) ->
-            candidates.add(new Candidate(entry, count == compared.size() ? List.of() : compared)));
+            candidates.add(
+                count == compared.size()
+                    ? ofAll(entry, compared)
+                    : new Candidate(entry, compared)));
+  }
+
+  /** An entry of all replicas can be outdated only if two have replaced each other's siblings. */
+  private Candidate ofAll(TermEntry entry, List<NodeId> compared) {
+    int contesting = 0;
+    for (Source source : sources) if (source.isContested(entry)) contesting++;
+    return new Candidate(entry, contesting < 2 ? List.of() : compared);
   }
 }

@@ -6,6 +6,7 @@ import io.gramme.core.index.TermOrder;
 import io.gramme.core.model.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** One replica of one partition during a page: its request, and its last response. */
 final class Source {
@@ -55,6 +56,7 @@ final class Source {
   private Optional<Obstacle> refusal = Optional.empty();
   private Reach reach;
   private List<TermEntry> entries = List.of();
+  private Set<TermEntry> contested = Set.of();
   private int taken;
   private long heldBytes;
 
@@ -84,6 +86,11 @@ final class Source {
     return heldBytes;
   }
 
+  /** See {@link IndexPage#contested}. The first check avoids the hash of each entry. */
+  boolean isContested(TermEntry entry) {
+    return !contested.isEmpty() && contested.contains(entry);
+  }
+
   void onAsked() {
     request = Request.AWAITED;
   }
@@ -98,6 +105,7 @@ final class Source {
   void onPage(IndexPage page, int sharers) {
     request = Request.NONE;
     entries = page.entries();
+    contested = page.contested();
     taken = 0;
     heldBytes = 0;
     for (TermEntry entry : entries) heldBytes += entry.size() + ENTRY_OVERHEAD_BYTES;

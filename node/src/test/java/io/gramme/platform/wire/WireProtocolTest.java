@@ -228,7 +228,8 @@ class WireProtocolTest {
                         new TermsOfNode.Part(1, List.of(TAGGED)),
                         new TermsOfNode.Part(-2, List.of())),
                     TAGGED,
-                    false),
+                    false,
+                    Set.of()),
                 new TermsFound(1, ANN, new IndexPage(List.of(TAGGED), TAGGED, false)),
                 new TermsFound(1, ANN, new IndexPage(List.of(), TAGGED, true)),
                 new Fenced(1, ANN),
@@ -348,6 +349,15 @@ class WireProtocolTest {
   /** Released nodes send these without their last field. */
   private static List<WireMessage> messagesWithOptionalField() {
     return List.of(
+        new TermsOfNode(
+            ANN,
+            List.of(
+                new TermsOfNode.Part(1, List.of(TermEntry.START)),
+                new TermsOfNode.Part(2, List.of(TAGGED))),
+            TAGGED,
+            true,
+            Set.of(TAGGED)),
+        new TermsFound(1, ANN, new IndexPage(List.of(TAGGED), TAGGED, false, Set.of(TAGGED))),
         new SearchPartitions(SEARCH, List.of(new Target(1, 63, 5)), true, 2, REPLIES),
         new Get(1, 63, 5, CART, 16 << 10, 2, REPLIES),
         new DigestRead(3, ANN, -7, 1 << 20),

@@ -29,6 +29,7 @@ import io.gramme.storage.DataDirectory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 import org.junit.jupiter.api.AutoClose;
@@ -72,7 +73,8 @@ class NodeSearchTest {
                 ANN,
                 List.of(new Part(0, entries(0, 3)), new Part(1, entries(1))),
                 entry(3),
-                false));
+                false,
+                Set.of()));
   }
 
   @Test
@@ -80,7 +82,8 @@ class NodeSearchTest {
     secondRequest = 0;
     assertThat(begin(3, true).finish())
         .containsExactly(
-            new TermsOfNode(ANN, List.of(new Part(0, entries(0, 1, 3))), entry(3), false));
+            new TermsOfNode(
+                ANN, List.of(new Part(0, entries(0, 1, 3))), entry(3), false, Set.of()));
     verified.markUnverified(1);
     assertThat(begin(3, true).finish()).containsExactly(new Refused(0, ANN, Reason.UNVERIFIED));
   }
@@ -152,7 +155,8 @@ class NodeSearchTest {
     assertThat(search.finish())
         .containsExactly(
             new Refused(0, ANN, ofFirst),
-            new TermsOfNode(ANN, List.of(new Part(1, entries(1, 4, 7))), TermEntry.START, true));
+            new TermsOfNode(
+                ANN, List.of(new Part(1, entries(1, 4, 7))), TermEntry.START, true, Set.of()));
   }
 
   private NodeSearch begin(int limit, boolean isShared) {

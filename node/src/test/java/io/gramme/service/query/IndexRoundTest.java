@@ -5,7 +5,11 @@ import static io.gramme.service.query.QueriedRing.START_MILLIS;
 import static io.gramme.service.query.QueriedRing.version;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.core.causality.Dot;
+import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.Version;
+import io.gramme.core.causality.VersionVector;
 import io.gramme.core.index.IndexName;
 import io.gramme.core.index.Query;
 import io.gramme.core.index.Term;
@@ -14,6 +18,7 @@ import io.gramme.core.index.TermExpression;
 import io.gramme.core.index.TermRange;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.model.Tombstone;
 import io.gramme.core.quorum.Quorum;
 import io.gramme.core.ring.Ring;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
@@ -52,6 +57,7 @@ class IndexRoundTest {
 
   private final QueriedRing ring = new QueriedRing(disks, QueriedRing.settled(3, 8), 1);
   private TermExpression expression = TermExpression.ANY;
+  private TermRange range = ALL_TERMS;
   private Quorum r = Quorum.DEFAULT;
   private Duration timeout = Duration.ofSeconds(5);
 
@@ -138,6 +144,33 @@ class IndexRoundTest {
     for (int i = 0; i < 60; i++) ring.store("k" + i, tagged(1, "t"), List.of(BOB, CAT));
     assertThat(keys(page(1_000))).hasSize(60);
     assertThat(ring.maxReadsInFlight).isEqualTo(PageEntries.MAX_READS);
+  }
+
+  @Test
+  void omitsKeyWhenEachReplicaHasMissedTheDeleteOfAnotherSibling() {
+    Siblings other = concurrent("t");
+    var delete = new Version(new Dot(2, 2), new HybridTime(2), other.seen(), new Tombstone());
+    ring.store("a", tagged(1, "t"), THREE);
+    ring.store("k", tagged(1, "t").merge(other), THREE);
+    ring.store("k", QueriedRing.version(2, new Tombstone()), List.of(ANN, BOB));
+    ring.store("k", Siblings.of(delete), List.of(BOB, CAT));
+    ring.standings.put(BOB, Standing.UNREACHABLE);
+    assertThat(keys(page(10))).containsExactly("a");
+    ring.hasSharedScans = false;
+    assertThat(keys(page(10))).containsExactly("a");
+    range = TermRange.ALL_KEYS;
+    assertThat(keys(page(10))).containsExactly("a");
+  }
+
+  @Test
+  void readsNoSiblingsThatCannotHaveReplacedEachOther() {
+    ring.store("k", tagged(1, "t"), THREE);
+    ring.store("k", concurrent("t"), List.of(ANN));
+    assertThat(keys(page(10))).containsExactly("k");
+    ring.store("k", concurrent("t"), List.of(BOB, CAT));
+    range = TermRange.ALL_KEYS;
+    assertThat(keys(page(10))).containsExactly("k");
+    assertThat(ring.effects(Read.class)).isEmpty();
   }
 
   @Test
@@ -366,12 +399,17 @@ class IndexRoundTest {
     timeout = Duration.ofMillis(500);
   }
 
+  private static Siblings concurrent(String term) {
+    var value = QueriedRing.value("tag_bin", List.of(term));
+    return Siblings.of(new Version(new Dot(2, 1), new HybridTime(1), VersionVector.EMPTY, value));
+  }
+
   private static Siblings tagged(int number, String... terms) {
     return version(number, QueriedRing.value("tag_bin", List.of(terms)));
   }
 
   private Outcome page(int max) {
-    Query query = new Query(ring.bucket, ALL_TERMS, expression);
+    Query query = new Query(ring.bucket, range, expression);
     return ring.page(new PageRequest(query, TermEntry.START, max, r, timeout, Turn.FIRST));
   }
 

@@ -80,16 +80,13 @@ final class QueryPromise {
     return required;
   }
 
-  /**
-   * A term stays until one write has removed all its values: replicas compare entries, and those
-   * name no version. With pruned vectors, a removed value can stay as a sibling.
-   */
+  /** With pruned vectors, a removed value can stay as a sibling. */
   private void checkFound(int term, Events possible, Events stored, List<Events> removed) {
     if (possible.isEmpty()) throw broken("returns the term " + term + ", which no value has");
     if (item.settings().keepsSiblings() && !cluster.world.scenario.vectorsNameEverything()) return;
-    for (int number : stored.toArray())
-      if (removed.get(number).containsAll(possible))
-        throw broken("returns the term " + term + ", which write " + number + " has removed");
+    Events left = possible;
+    for (int number : stored.toArray()) left = left.without(removed.get(number));
+    if (left.isEmpty()) throw broken("returns the term " + term + ", which a write has removed");
   }
 
   /** The writes with a term, without those that were reaped or had expired before the query. */

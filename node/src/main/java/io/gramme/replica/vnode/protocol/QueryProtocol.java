@@ -11,6 +11,7 @@ import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Refused;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import java.util.List;
+import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -137,8 +138,10 @@ public interface QueryProtocol {
    *
    * @param parts at least one
    * @param last as in {@link IndexPage}
+   * @param contested as in {@link IndexPage}, of all parts
    */
-  record TermsOfNode(NodeId from, List<Part> parts, TermEntry last, boolean isEnd)
+  record TermsOfNode(
+      NodeId from, List<Part> parts, TermEntry last, boolean isEnd, Set<TermEntry> contested)
       implements Reply {
 
     /** The entries of all targets with one request number. */
@@ -146,6 +149,7 @@ public interface QueryProtocol {
 
     public TermsOfNode {
       parts = List.copyOf(parts);
+      contested = Set.copyOf(contested);
       if (parts.isEmpty()) throw new IllegalArgumentException("a response needs a target");
     }
 
@@ -157,7 +161,10 @@ public interface QueryProtocol {
     /** The response to each request number. */
     public List<TermsFound> split() {
       return parts.stream()
-          .map(it -> new TermsFound(it.request(), from, new IndexPage(it.entries(), last, isEnd)))
+          .map(
+              it ->
+                  new TermsFound(
+                      it.request(), from, new IndexPage(it.entries(), last, isEnd, contested)))
           .toList();
     }
   }

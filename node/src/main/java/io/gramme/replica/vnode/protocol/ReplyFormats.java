@@ -1,5 +1,6 @@
 package io.gramme.replica.vnode.protocol;
 
+import com.google.common.collect.Iterables;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.codec.ByteReader;
@@ -32,7 +33,9 @@ import io.gramme.replica.vnode.protocol.VnodeProtocol.Stored;
 import io.gramme.replica.vnode.protocol.VoteProtocol.HighestPromise;
 import io.gramme.replica.vnode.protocol.VoteProtocol.Outbid;
 import io.gramme.replica.vnode.protocol.VoteProtocol.Promised;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -186,12 +189,16 @@ final class ReplyFormats {
           out.writeList(entries, entry -> entry.writeTo(out)).writeBoolean(isLastEntry);
           if (!isLastEntry) last.writeTo(out);
           out.writeBoolean(it.page().isEnd());
+          writeContested(entries, it.page().contested(), out);
         },
         (request, from, in) -> {
           List<TermEntry> entries = in.readList(TermEntry::readFrom);
           boolean isLastEntry = in.readBoolean() && !entries.isEmpty();
           TermEntry last = isLastEntry ? entries.get(entries.size() - 1) : TermEntry.readFrom(in);
-          return new TermsFound(request, from, new IndexPage(entries, last, in.readBoolean()));
+          return new TermsFound(
+              request,
+              from,
+              new IndexPage(entries, last, in.readBoolean(), readContested(entries, in)));
         });
   }
 
@@ -203,13 +210,33 @@ final class ReplyFormats {
           out.writeNode(it.from()).writeList(it.parts(), part -> write(part, out));
           it.last().writeTo(out);
           out.writeBoolean(it.isEnd());
+          writeContested(entriesOf(it.parts()), it.contested(), out);
         },
-        in ->
-            new TermsOfNode(
-                in.readNode(),
-                in.readList(ReplyFormats::readPart),
-                TermEntry.readFrom(in),
-                in.readBoolean()));
+        in -> {
+          NodeId from = in.readNode();
+          List<TermsOfNode.Part> parts = in.readList(ReplyFormats::readPart);
+          TermEntry last = TermEntry.readFrom(in);
+          return new TermsOfNode(
+              from, parts, last, in.readBoolean(), readContested(entriesOf(parts), in));
+        });
+  }
+
+  private static Iterable<TermEntry> entriesOf(List<TermsOfNode.Part> parts) {
+    return Iterables.concat(Iterables.transform(parts, TermsOfNode.Part::entries));
+  }
+
+  /** An optional last field with one flag for each entry. Versions up to 0.4 ignore it. */
+  private static void writeContested(
+      Iterable<TermEntry> entries, Set<TermEntry> contested, ByteWriter out) {
+    if (contested.isEmpty()) return;
+    for (TermEntry entry : entries) out.writeBoolean(contested.contains(entry));
+  }
+
+  private static Set<TermEntry> readContested(Iterable<TermEntry> entries, ByteReader in) {
+    if (in.isAtEnd()) return Set.of();
+    Set<TermEntry> contested = new HashSet<>();
+    for (TermEntry entry : entries) if (in.readBoolean()) contested.add(entry);
+    return contested;
   }
 
   private static void write(TermsOfNode.Part part, ByteWriter out) {
