@@ -27,7 +27,7 @@ final class RefusedExchanges {
         get(
             "/buckets/refused/keys/lost",
             503,
-            "R-value unsatisfied: 1/2; ann has lost data and is not caught up yet\n"),
+            "R-value unsatisfied: 1/2; ann may lack data and is not caught up yet\n"),
         get("/buckets/refused/keys/late", 503, "request timed out\n"),
         get("/buckets/refused/keys/busy", 503, ANY, "Retry-After: 1"),
         get(

@@ -42,7 +42,8 @@ public record KeyValue(NodeProcess process) {
     } else {
 
       ReadPlan plan =
-          ((RequestPlanner.Plan<ReadPlan>) planner(key).read(key, options))
+          ((RequestPlanner.Plan<ReadPlan>)
+                  planner(key).read(key, options, process.repair.sessions.raised()))
               .plan()
               .waitingForAll(
                   machine.catalog().mayHaveNewReplicas(key.bucket(), machine.wallMillis()));

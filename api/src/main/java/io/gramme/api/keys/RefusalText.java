@@ -153,7 +153,7 @@ public record RefusalText(Refusal refusal) {
     if (unverified.isEmpty()) return "";
     String nodes = unverified.stream().map(NodeId::value).collect(Collectors.joining(", "));
     return unverified.size() == 1
-        ? "; " + nodes + " has lost data and is not caught up yet"
-        : "; " + nodes + " have lost data and are not caught up yet";
+        ? "; " + nodes + " may lack data and is not caught up yet"
+        : "; " + nodes + " may lack data and are not caught up yet";
   }
 }

@@ -42,9 +42,7 @@ public record FilledReplicas(Map<Scope, Integer> counts) {
 
   /** The number for one type or bucket. */
   public static int count(Scope scope, BucketCatalog catalog, RaisedReplicas raised) {
-    int replicas = catalog.replicas(scope);
-    int ofType = raised.former().getOrDefault(Scope.ofType(scope.type()), replicas);
-    return Math.min(replicas, Math.min(ofType, raised.former().getOrDefault(scope, replicas)));
+    return raised.filled(scope, catalog.replicas(scope));
   }
 
   public boolean isKnown() {

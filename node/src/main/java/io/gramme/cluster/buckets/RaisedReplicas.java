@@ -63,6 +63,12 @@ public record RaisedReplicas(Map<Scope, Integer> former) {
     return new RaisedReplicas(all);
   }
 
+  /** The number of replicas that have all keys of a type or bucket with this {@code n_val}. */
+  public int filled(Scope scope, int replicas) {
+    int ofType = former.getOrDefault(Scope.ofType(scope.type()), replicas);
+    return Math.min(replicas, Math.min(ofType, former.getOrDefault(scope, replicas)));
+  }
+
   public boolean isEmpty() {
     return former.isEmpty();
   }

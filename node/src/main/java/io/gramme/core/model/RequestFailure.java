@@ -10,7 +10,7 @@ public enum RequestFailure {
   READS_OF_LOST_KEYS,
   /** Reads of keys that do not exist fail, instead of returning "not found". */
   READS_OF_MISSING_KEYS,
-  /** Reads return "not found" for keys that the new replicas of a higher {@code n_val} lack. */
+  /** Reads fail for keys that the new replicas of a higher {@code n_val} lack. */
   READS_OF_UNCOPIED_KEYS,
   /** Writes fail. */
   WRITES,

@@ -27,6 +27,7 @@ import java.util.Set;
  * @param awaited what the result must satisfy
  * @param isOfBatch whether the read may ask only a quorum at first, see {@link
  *     io.gramme.request.coordination.read.AskingQuorum}
+ * @param former the replicas that must respond too, because the others may lack the key
  */
 public record ReadPlan(
     Key key,
@@ -39,7 +40,8 @@ public record ReadPlan(
     boolean basicQuorum,
     boolean waitsForAll,
     AwaitedToken awaited,
-    boolean isOfBatch) {
+    boolean isOfBatch,
+    FormerReplicas former) {
 
   public ReadPlan {
     fallbacks = List.copyOf(fallbacks);
@@ -67,7 +69,8 @@ public record ReadPlan(
         basicQuorum,
         false,
         AwaitedToken.NONE,
-        false);
+        false,
+        FormerReplicas.NONE);
   }
 
   /** A plan for a partition that does not move, without a ring stamp. */
@@ -123,7 +126,8 @@ public record ReadPlan(
         basicQuorum,
         waitsForAll,
         awaited,
-        isOfBatch);
+        isOfBatch,
+        former);
   }
 
   /** The plan with another value of {@code waitsForAll}. */
@@ -140,7 +144,8 @@ public record ReadPlan(
         basicQuorum,
         selection,
         awaited,
-        isOfBatch);
+        isOfBatch,
+        former);
   }
 
   /** The plan of a read whose result must satisfy a token. Call it before {@link #within}. */
@@ -172,6 +177,7 @@ public record ReadPlan(
         basicQuorum,
         waitsForAll,
         other,
-        isOfBatch);
+        isOfBatch,
+        former);
   }
 }

@@ -23,8 +23,8 @@ public sealed interface Refusal {
    * @param requirement count that was not reached
    * @param got number of answers that counted
    * @param required number of answers that the request needs
-   * @param unverified replicas whose "not found" did not count, because they lost data and are not
-   *     repaired yet
+   * @param unverified replicas whose "not found" did not count, because they may lack data and are
+   *     not repaired yet
    */
   record Unsatisfied(Requirement requirement, int got, int required, List<NodeId> unverified)
       implements Refusal {

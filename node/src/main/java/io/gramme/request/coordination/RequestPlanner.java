@@ -1,6 +1,8 @@
 package io.gramme.request.coordination;
 
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.cluster.buckets.RaisedReplicas;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
@@ -41,7 +43,18 @@ public record RequestPlanner(Ring ring, BucketProperties bucket) {
     return read(key, ring.partitionOf(key), options);
   }
 
+  /** The plan of a read in a bucket whose {@code n_val} may have risen. */
+  public Planned<ReadPlan> read(Key key, ReadOptions options, RaisedReplicas raised) {
+    if (raised.isEmpty()) return read(key, options);
+    int filled = raised.filled(Scope.of(key.bucket()), bucket.replicas());
+    return read(key, ring.partitionOf(key), options, filled);
+  }
+
   public Planned<ReadPlan> read(Key key, int partition, ReadOptions options) {
+    return read(key, partition, options, bucket.replicas());
+  }
+
+  private Planned<ReadPlan> read(Key key, int partition, ReadOptions options, int filled) {
     ReplicaSet replicas = ReplicaSet.of(ring, partition, bucket.replicas());
     Needs needs = new Needs(replicas.replicas());
     boolean fits =
@@ -61,7 +74,10 @@ public record RequestPlanner(Ring ring, BucketProperties bucket) {
                 options.basicQuorum().or(bucket.basicQuorum()),
                 false,
                 AwaitedToken.NONE,
-                options.isOfBatch())
+                options.isOfBatch(),
+                filled < bucket.replicas()
+                    ? FormerReplicas.of(ReplicaSet.of(ring, partition, filled))
+                    : FormerReplicas.NONE)
             .satisfying(options.after()));
   }
 

@@ -203,7 +203,8 @@ public final class CoordinatedKeyValue implements KeyValue {
           decide(planner.get(), key, new KeyOperation.Read(), options.timeout(), options.trace())
               .thenApply(Decision::ofRead);
     } else {
-      RequestPlanner.Planned<ReadPlan> planned = planner.get().read(key, options);
+      RequestPlanner.Planned<ReadPlan> planned =
+          planner.get().read(key, options, view.antiEntropy().raised());
       if (planned instanceof Impossible<ReadPlan> impossible) return readRefused(impossible.why());
       ReadPlan plan = ((Plan<ReadPlan>) planned).plan().waitingForAll(mayHaveNewReplicas(key));
       if (isMeasured) stats.reads().begin();

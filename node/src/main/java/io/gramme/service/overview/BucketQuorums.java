@@ -10,6 +10,7 @@ import io.gramme.core.model.RequestFailure;
 import io.gramme.core.ring.Ring;
 import io.gramme.documents.overview.RaisedBucket;
 import io.gramme.request.consensus.ConsensusForecast;
+import io.gramme.request.coordination.FormerReplicas;
 import io.gramme.request.coordination.forecast.Forecast;
 import io.gramme.request.coordination.forecast.NodeConditions;
 import io.gramme.service.overview.findings.FailingRequests;
@@ -166,26 +167,28 @@ public record BucketQuorums(List<Entry> entries, List<RaisedBucket> raised) {
     }
     boolean isEveryBucket = affected.size() == entries.size();
     for (RaisedBucket bucket : raised) {
-      // A listing fails where no verified replica is available.
-      int uncovered =
-          known
-              .computeIfAbsent(Map.of("n_val", bucket.replicas()), own -> worst(forecasts, own))
-              .getOrDefault(RequestFailure.LISTINGS, 0);
-      if (uncovered > 0) affected.add(withUncopiedKeys(bucket, uncovered));
+      Map<RequestFailure, Integer> ofFormer =
+          known.computeIfAbsent(
+              Map.of("n_val", bucket.replicas(), "r", FormerReplicas.enoughOf(bucket.replicas())),
+              own -> worst(forecasts, own));
+      if (ofFormer.keySet().stream().anyMatch(RequestFailure::isOfReads))
+        affected.add(withUncopiedKeys(bucket, ofFormer));
     }
     if (affected.isEmpty()) return FailingRequests.NONE;
     return new FailingRequests(ring.partitions(), affected, isEveryBucket);
   }
 
-  private static Affected withUncopiedKeys(RaisedBucket bucket, int partitions) {
-    return new Affected(
-        bucket.name(),
-        bucket.toString(),
-        Map.of(
-            RequestFailure.READS_OF_UNCOPIED_KEYS,
-            partitions,
-            RequestFailure.LISTINGS,
-            partitions));
+  /** A read that the former replicas cannot serve alone fails if the new ones lack its key. */
+  private static Affected withUncopiedKeys(
+      RaisedBucket bucket, Map<RequestFailure, Integer> ofFormer) {
+    Map<RequestFailure, Integer> failures = new EnumMap<>(RequestFailure.class);
+    ofFormer.forEach(
+        (failure, partitions) -> {
+          if (failure.isOfReads())
+            failures.merge(RequestFailure.READS_OF_UNCOPIED_KEYS, partitions, Math::max);
+          else if (failure == RequestFailure.LISTINGS) failures.put(failure, partitions);
+        });
+    return new Affected(bucket.name(), bucket.toString(), failures);
   }
 
   private static Map<RequestFailure, Integer> worst(

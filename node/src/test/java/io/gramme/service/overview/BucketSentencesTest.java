@@ -71,9 +71,17 @@ class BucketSentencesTest {
     String names =
         " in bucket cache (1 replica known to be filled) and bucket pairs (2 replicas known to be filled).";
     assertThat(five.document().problems().get(0).effect())
-        .contains("Reads can return \"not found\" for some keys" + names)
+        .contains("Reads can fail for some keys" + names)
         .contains("Listings are incomplete" + names);
     assertThat(five.problem("replicas_unfilled").severity()).isEqualTo(Severity.CRITICAL);
+  }
+
+  @Test
+  void namesRaisedBucketWithOneOfThreeFormerReplicas() {
+    Overviews five = Overviews.of("ann", "bob", "cat", "dan", "eve").down("dan").down("eve");
+    five.raising(bucket("wide"), 5, "bob");
+    assertThat(five.document().problems().get(0).effect())
+        .contains("Reads can fail for some keys in bucket wide (3 replicas known to be filled).");
   }
 
   @Test

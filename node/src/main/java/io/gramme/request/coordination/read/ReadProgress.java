@@ -368,6 +368,18 @@ public record ReadProgress(
     return false;
   }
 
+  /** The refusal while too few of the plan's former replicas have responded. */
+  Optional<Refusal> shortfallOfFormer() {
+    if (plan.former().groups().isEmpty()) return Optional.empty();
+    int readQuorum = plan.needs().stream().mapToInt(Tally.Need::required).max().orElse(1);
+    int withVersions = (int) answers.stream().filter(it -> !it.found().isEmpty()).count();
+    List<NodeId> withoutKey =
+        answers.stream().filter(Answer::foundNothing).map(Answer::from).toList();
+    return plan.former()
+        .shortfall(readQuorum, withVersions, withoutKey)
+        .map(why -> ringChanged.isEmpty() ? why : new Refusal.RingChanged());
+  }
+
   /** The primaries whose "not found" did not count. */
   List<NodeId> unverified() {
     return answers.stream().filter(answer -> !answer.isCounted()).map(Answer::from).toList();

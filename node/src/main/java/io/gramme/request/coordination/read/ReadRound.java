@@ -12,6 +12,7 @@ import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.read.ReadProgress.Answer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 
@@ -161,8 +162,11 @@ public sealed interface ReadRound
 
     @Override
     public Step<ReadRound, ReadEffect> onDeadline() {
-      if (!progress.plan().awaited().isNone() && progress.tally().shortfall().isEmpty())
-        return refuse(TokenSearch.of(progress).refusal());
+      if (progress.tally().shortfall().isEmpty()) {
+        Optional<Refusal> ofFormer = progress.shortfallOfFormer();
+        if (ofFormer.isPresent()) return refuse(ofFormer.get());
+        if (!progress.plan().awaited().isNone()) return refuse(TokenSearch.of(progress).refusal());
+      }
       return progress.answers().isEmpty() && progress.ringChanged().isEmpty()
           ? refuse(new Refusal.TimedOut())
           : refuse(progress.refusal(progress.tally().shortfall()));
@@ -211,6 +215,8 @@ public sealed interface ReadRound
     }
 
     private Step<ReadRound, ReadEffect> finish(Siblings returned, ReadOutcome outcome) {
+      Optional<Refusal> ofFormer = progress.shortfallOfFormer();
+      if (ofFormer.isPresent()) return awaitFormer(ofFormer.get());
       if (!progress.plan().awaited().isNone()) {
         TokenSearch search = TokenSearch.of(progress);
         if (!search.isOver())
@@ -221,6 +227,12 @@ public sealed interface ReadRound
       return new Repairing(progress, returned, progress.answers().size())
           .advance()
           .after(new ReadEffect.Reply(outcome));
+    }
+
+    private Step<ReadRound, ReadEffect> awaitFormer(Refusal shortfall) {
+      return progress
+          .askSuspected()
+          .and(next -> next.tally().isOpen() ? Step.to(new Gathering(next)) : refuse(shortfall));
     }
 
     private Step<ReadRound, ReadEffect> refuse(Refusal why) {

@@ -109,9 +109,8 @@ public record FailingRequests(int partitions, List<Affected> affected, boolean i
   private static String words(RequestFailure failure) {
     return switch (failure) {
       case READS -> "reads fail";
-      case READS_OF_LOST_KEYS -> "reads can fail";
+      case READS_OF_LOST_KEYS, READS_OF_UNCOPIED_KEYS -> "reads can fail";
       case READS_OF_MISSING_KEYS -> "reads of missing keys fail";
-      case READS_OF_UNCOPIED_KEYS -> "reads can return \"not found\"";
       case WRITES -> "writes fail";
       case LISTINGS -> "listings are incomplete";
     };

@@ -69,7 +69,7 @@ record QuorumFindings(ClusterState cluster, RingHealth ring) {
             0,
             "The new replicas of " + Names.first(raised) + " may still lack keys.",
             isMissing
-                ? "No available replica has some of these keys. A higher n_val cannot copy them"
+                ? "Too few available replicas have some of these keys. A higher n_val cannot copy them"
                     + " from a member that is down."
                 : "Until anti-entropy has copied them, only the former replicas count.",
             "This ends when all members run and have compared their partitions. Show the members:",

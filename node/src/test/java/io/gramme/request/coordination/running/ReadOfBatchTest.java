@@ -25,6 +25,7 @@ import io.gramme.replica.vnode.protocol.VnodeProtocol.DigestRead;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.KeyRead;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import io.gramme.request.coordination.AwaitedToken;
+import io.gramme.request.coordination.FormerReplicas;
 import io.gramme.request.coordination.Reach;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.ReadPlan;
@@ -227,7 +228,8 @@ class ReadOfBatchTest implements RequestHost {
         false,
         false,
         AwaitedToken.NONE,
-        true);
+        true,
+        FormerReplicas.NONE);
   }
 
   /** Returns the nodes that the read asks first. */
