@@ -11,10 +11,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -40,14 +41,14 @@ final class PlanBuilder extends AbstractBehavior<PlanBuilder.Command> {
    * @param state has a ring and the staged changes
    * @param others the gossip actors of the other reachable nodes, members or joining
    * @param own the plan inputs of this node
-   * @param then receives the plan; must not block
+   * @param then receives the plan and the nodes that have answered; must not block
    * @param replyTo receives a refusal if no plan is possible
    */
   record Request(
       RingState state,
       List<ActorRef<RingGossip.Command>> others,
       CompletionStage<PlanInputsReply> own,
-      Consumer<MembershipPlan> then,
+      BiConsumer<MembershipPlan, Set<NodeId>> then,
       ActorRef<Outcome> replyTo) {}
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -103,7 +104,8 @@ final class PlanBuilder extends AbstractBehavior<PlanBuilder.Command> {
               MembershipPlan.of(
                   state.ring().orElseThrow(),
                   state.staged().inOrder(),
-                  new PlanInputs(reports, rate)));
+                  new PlanInputs(reports, rate)),
+              Set.copyOf(replies.keySet()));
     } catch (IllegalArgumentException e) {
       request.replyTo().tell(Refused.because(e.getMessage()));
     }

@@ -19,12 +19,15 @@ import io.gramme.cluster.ringstate.RingProtocol.NotStored;
 import io.gramme.cluster.ringstate.RingProtocol.Order;
 import io.gramme.cluster.ringstate.RingProtocol.Outcome;
 import io.gramme.cluster.ringstate.RingProtocol.Planned;
+import io.gramme.cluster.ringstate.RingProtocol.ProposeVersion;
 import io.gramme.cluster.ringstate.RingProtocol.PublishMark;
 import io.gramme.cluster.ringstate.RingProtocol.Refused;
 import io.gramme.cluster.ringstate.RingProtocol.RingAdopted;
 import io.gramme.cluster.ringstate.RingProtocol.SnapshotRead;
 import io.gramme.cluster.ringstate.RingProtocol.Stage;
 import io.gramme.cluster.ringstate.RingProtocol.StageNewcomer;
+import io.gramme.cluster.ringstate.RingProtocol.Unconfirmed;
+import io.gramme.cluster.ringstate.RingProtocol.VersionDecided;
 import io.gramme.cluster.ringstate.RingRules.Decision;
 import io.gramme.cluster.ringstate.RingRules.Refuse;
 import io.gramme.core.model.JournalError;
@@ -37,7 +40,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -85,7 +90,13 @@ public final class RingKeeper
   record MergeDelta(RingDelta delta, Consumer<RingState> whenMerged) implements Command {}
 
   /** The plan for a commit is ready. */
-  private record PlanBuilt(MembershipPlan plan, Commit commit) implements Command {}
+  private record PlanBuilt(MembershipPlan plan, Set<NodeId> answering, Commit commit)
+      implements Command {}
+
+  /** The arbiter has replied to the proposal of a delta; the reply is empty after a timeout. */
+  private record Arbitrated(
+      Arbiter arbiter, RingDelta delta, Optional<VersionDecided> reply, ActorRef<Outcome> client)
+      implements Command {}
 
   /** The earlier address of a node was probed. */
   private record OldAddressProbed(Newcomer newcomer, int probesLeft, Optional<ProbeAnswer> answer)
@@ -227,6 +238,8 @@ public final class RingKeeper
         .onCommand(GetPlan.class, this::onGetPlan)
         .onCommand(Commit.class, this::onCommit)
         .onCommand(PlanBuilt.class, this::onPlanBuilt)
+        .onCommand(ProposeVersion.class, this::onProposeVersion)
+        .onCommand(Arbitrated.class, this::onArbitrated)
         .onCommand(PublishMark.class, this::onPublishMark)
         .onCommand(Introduce.class, this::onIntroduce)
         .onCommand(OldAddressProbed.class, this::onOldAddressProbed)
@@ -345,16 +358,19 @@ public final class RingKeeper
 
   private Effect<EncodedRingDelta, RingState> onGetPlan(RingState state, GetPlan get) {
     ActorRef<Outcome> client = get.replyTo();
-    return plan(state, client, plan -> client.tell(new Planned(plan)));
+    return plan(state, client, (plan, answering) -> client.tell(new Planned(plan)));
   }
 
   private Effect<EncodedRingDelta, RingState> onCommit(RingState state, Commit commit) {
     ActorRef<RingProtocol.Command> self = context.getSelf();
-    return plan(state, commit.replyTo(), plan -> self.tell(new PlanBuilt(plan, commit)));
+    return plan(
+        state,
+        commit.replyTo(),
+        (plan, answering) -> self.tell(new PlanBuilt(plan, answering, commit)));
   }
 
   private Effect<EncodedRingDelta, RingState> plan(
-      RingState state, ActorRef<Outcome> client, Consumer<MembershipPlan> then) {
+      RingState state, ActorRef<Outcome> client, BiConsumer<MembershipPlan, Set<NodeId>> then) {
     if (state.isBlank()) {
       client.tell(Refused.because("there is no ring"));
       return Effect().none();
@@ -378,7 +394,61 @@ public final class RingKeeper
             built.commit().plan(),
             built.commit().force(),
             dependencies.wallMillis().getAsLong());
-    return perform(state, decision, built.commit().replyTo(), RingKeeper::adopted);
+    Optional<Arbiter> other =
+        Arbiter.of(state, built.answering())
+            .filter(it -> !built.commit().force() && !it.node().equals(dependencies.self().id()));
+    return other.isPresent() && decision instanceof RingRules.Accept accept
+        ? propose(other.get(), accept.delta(), built.commit().replyTo())
+        : perform(state, decision, built.commit().replyTo(), RingKeeper::adopted);
+  }
+
+  private Effect<EncodedRingDelta, RingState> propose(
+      Arbiter arbiter, RingDelta delta, ActorRef<Outcome> client) {
+    long until = dependencies.wallMillis().getAsLong() + Arbiter.VALID_FOR.toMillis();
+    context.ask(
+        VersionDecided.class,
+        NodeRefs.<ProposeVersion>ofPeers(PATH, context.getSystem()).on(arbiter.node(), peers),
+        Arbiter.TIMEOUT,
+        replyTo ->
+            new ProposeVersion(dependencies.self(), EncodedRingDelta.of(delta), until, replyTo),
+        (reply, failure) -> new Arbitrated(arbiter, delta, Optional.ofNullable(reply), client));
+    return Effect().none();
+  }
+
+  private Effect<EncodedRingDelta, RingState> onProposeVersion(
+      RingState state, ProposeVersion proposal) {
+    var self = new Arbiter(dependencies.self().id());
+    Consumer<String> reply = text -> proposal.replyTo().tell(new VersionDecided(text));
+    Optional<String> objection =
+        self.objection(state, proposal, dependencies.wallMillis().getAsLong());
+    if (objection.isPresent()) {
+      reply.accept(objection.get());
+      return Effect().none();
+    }
+    RingDelta delta = proposal.page().decoded();
+    return merge(
+        state,
+        delta,
+        now -> {
+          dependencies.delta().accept(delta);
+          reply.accept("");
+        },
+        error -> self.objection(error).ifPresent(reply));
+  }
+
+  /** A version that the arbiter has stored is in force, also if this node cannot store it. */
+  private Effect<EncodedRingDelta, RingState> onArbitrated(RingState state, Arbitrated result) {
+    ActorRef<Outcome> client = result.client();
+    if (result.reply().filter(it -> it.objection().isEmpty()).isEmpty()) {
+      client.tell(
+          result
+              .reply()
+              .<Outcome>map(it -> Refused.because(it.objection()))
+              .orElse(new Unconfirmed(result.arbiter().toString())));
+      return Effect().none();
+    }
+    Outcome adopted = adopted(state.merge(result.delta()));
+    return merge(state, result.delta(), now -> client.tell(adopted), error -> client.tell(adopted));
   }
 
   private Effect<EncodedRingDelta, RingState> onPublishMark(RingState state, PublishMark marks) {

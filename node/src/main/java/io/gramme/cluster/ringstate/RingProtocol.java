@@ -123,6 +123,29 @@ public interface RingProtocol {
   /** The journal of this node did not store the change. */
   record NotStored(JournalError reason) implements Outcome {}
 
+  /** The arbiter has not responded to a commit, and may have stored it. */
+  record Unconfirmed(String arbiter) implements Outcome {}
+
+  /**
+   * A node asks the {@link Arbiter} to store the next version of the ring.
+   *
+   * @param page has exactly that version
+   * @param deadlineMillis milliseconds since 1970
+   */
+  record ProposeVersion(
+      NodeDescriptor from,
+      EncodedRingDelta page,
+      long deadlineMillis,
+      ActorRef<VersionDecided> replyTo)
+      implements Command, ControlMessage {}
+
+  /**
+   * The reply to {@link ProposeVersion}.
+   *
+   * @param objection empty if the arbiter has stored the version
+   */
+  record VersionDecided(String objection) implements ControlMessage {}
+
   /** A node sends its address and asks whether the receiver accepts it. */
   record Introduce(NodeDescriptor candidate, ActorRef<IntroductionReply> replyTo)
       implements Command, ControlMessage {}

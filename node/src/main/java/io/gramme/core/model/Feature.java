@@ -41,6 +41,12 @@ public enum Feature {
   PATCH("patch", 1, "renewals, merge patches and increments"),
   /** The results are ordinary values, so the format stays. Earlier versions cannot run them. */
   REDIS("redis", 1, "the commands of Redis clients"),
+
+  /** Earlier versions ignore it, so the format stays. */
+  RING_IDENTITY("ring_identity", 1, "the identity of the ring"),
+
+  /** It stores an ordinary ring version, so the format stays. */
+  ARBITER("arbiter", 1, "one member that decides between concurrent commits"),
   /** Nodes do not name it. It follows from the reap mark in their answers to probes. */
   REAP_MARKS("reap_marks", 1, "marks that reveal outdated disks"),
   /** The only feature that depends on the settings of a node: it needs a certificate. */

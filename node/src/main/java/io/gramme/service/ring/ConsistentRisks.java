@@ -31,15 +31,10 @@ record ConsistentRisks(
   /** The plan with the problem and the warnings of consistent types. */
   MembershipPlan checked() {
     if (types.isEmpty()) return plan;
-    MembershipPlan warned = smallerMajority().map(plan::withWarning).orElse(plan);
     return interruption()
-        .map(warned::withWarning)
-        .orElse(warned)
-        .with(lostMajority().stream().toList())
-        .withWarning(
-            subject()
-                + " keep their guarantee only without --force, and if no other member commits a"
-                + " change at the same time: one of two such ring versions is superseded");
+        .map(plan::withWarning)
+        .orElse(plan)
+        .with(lostMajority().stream().toList());
   }
 
   /** The risk of a commit that overrides any problem; empty if the plan needs or permits none. */
@@ -69,17 +64,6 @@ record ConsistentRisks(
     return Optional.of(
         "%s return 503 in %d of %d partitions while new replicas enrol, because the old ones are no majority there"
             .formatted(subject(), partitions, next.partitions()));
-  }
-
-  /** A majority of two fewer replicas need not meet an earlier one, unless it has all members. */
-  private Optional<String> smallerMajority() {
-    int members = plan.target().members().size();
-    int replicas = now.version().replicas();
-    if (members >= now.version().members().size() || members < 3 || members > replicas - 2)
-      return Optional.empty();
-    return Optional.of(
-        "%s may lose their guarantee, because a majority of %d members can lack a write that a majority of %d replicas has acknowledged: keep at least %d members"
-            .formatted(subject(), members, replicas, replicas - 1));
   }
 
   private static boolean needsNewVotes(Ring next, int partition) {

@@ -35,6 +35,8 @@ record RingKeeperClient(ActorRef<RingProtocol.Command> keeper, Scheduler schedul
         return new AdminResult.Refused(refused.reasons());
       if (outcome.get() instanceof RingProtocol.NotStored notStored)
         return new AdminResult.NotStored(notStored.reason());
+      if (outcome.get() instanceof RingProtocol.Unconfirmed unconfirmed)
+        return new AdminResult.NoAnswer(unconfirmed.arbiter());
       return new AdminResult.Done(success.apply(outcome.get()));
     }
   }

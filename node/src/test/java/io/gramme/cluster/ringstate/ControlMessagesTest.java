@@ -15,6 +15,8 @@ import io.gramme.cluster.ringstate.RingGossip.Gossip;
 import io.gramme.cluster.ringstate.RingGossip.PlanInputsReply;
 import io.gramme.cluster.ringstate.RingProtocol.Introduce;
 import io.gramme.cluster.ringstate.RingProtocol.IntroductionReply;
+import io.gramme.cluster.ringstate.RingProtocol.ProposeVersion;
+import io.gramme.cluster.ringstate.RingProtocol.VersionDecided;
 import io.gramme.core.model.NodeId;
 import io.gramme.platform.wire.ControlMessage;
 import io.gramme.platform.wire.Implementations;
@@ -64,6 +66,7 @@ class ControlMessagesTest {
             new Introduce(
                 Nodes.descriptor(ANN, 1L << 40), kit.<IntroductionReply>createTestProbe().getRef()),
             new IntroductionReply(BOB, "no"),
+            new VersionDecided("no"),
             new PartReceiver.Offer(
                 -1,
                 9,
@@ -106,6 +109,13 @@ class ControlMessagesTest {
     assertThat(wired(stored)).usingRecursiveComparison().isEqualTo(stored);
     EncodedRingDelta encoded = EncodedRingDelta.of(Nodes.founded(ANN, BOB).everything());
     assertThat(wired(encoded)).usingRecursiveComparison().isEqualTo(encoded);
+    var proposal =
+        new ProposeVersion(
+            Nodes.descriptor(ANN, 1),
+            encoded,
+            1L << 40,
+            kit.<VersionDecided>createTestProbe().getRef());
+    assertThat(wired(proposal)).usingRecursiveComparison().isEqualTo(proposal);
     Gossip gossip =
         new Gossip(
             ANN,
@@ -138,6 +148,8 @@ class ControlMessagesTest {
             GetPlanInputs.class.getName(),
             PlanInputsReply.class.getName(),
             Introduce.class.getName(),
+            ProposeVersion.class.getName(),
+            VersionDecided.class.getName(),
             IntroductionReply.class.getName(),
             PartReceiver.Offer.class.getName(),
             PartReceiver.Part.class.getName(),

@@ -69,17 +69,6 @@ class ConsistentRisksTest {
   }
 
   @Test
-  void warnsWhenFiveReplicasShrinkToThreeMembers() {
-    List<NodeId> all = List.of(ANN, BOB, CAT, DAN, EVE);
-    ring = Ring.of(RingVersion.first(all.stream().map(Member::of).toList(), 8, 5));
-
-    assertThat(plan(NAMES, all, new Change.Leave(DAN), new Change.Leave(EVE)).warnings())
-        .anyMatch(it -> it.contains("may lose their guarantee") && it.endsWith("4 members"));
-    assertThat(plan(NAMES, all, new Change.Leave(EVE)).warnings())
-        .noneMatch(it -> it.contains("may lose their guarantee"));
-  }
-
-  @Test
   void acceptsRemovalFromRingThatBeganWithTwo() {
     ring = Ring.of(RingVersion.first(List.of(Member.of(ANN), Member.of(BOB)), 8, 3));
 
@@ -137,7 +126,7 @@ class ConsistentRisksTest {
 
     assertThat(plan.refusals()).isEmpty();
     assertThat(plan.risks()).isEmpty();
-    assertThat(plan.warnings().get(0)).startsWith(Plan.CONSISTENT_TYPES).contains("superseded");
+    assertThat(plan.warnings()).noneMatch(it -> it.startsWith(Plan.CONSISTENT_TYPES));
   }
 
   @Test
@@ -157,7 +146,7 @@ class ConsistentRisksTest {
   void expectsNoInterruptionFromOneJoin() {
     Plan plan = plan(NAMES, List.of(ANN, BOB, CAT, DAN), new Change.Join(Member.of(DAN)));
 
-    assertThat(plan.warnings()).singleElement().asString().doesNotContain("503");
+    assertThat(plan.warnings()).isEmpty();
   }
 
   @Test
