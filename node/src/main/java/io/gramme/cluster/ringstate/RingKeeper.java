@@ -632,6 +632,8 @@ public final class RingKeeper
             now -> {
               whenNotStored = IGNORED;
               rememberStarts(state.addresses(), delta.addresses());
+              // A node that joins again with a new directory has lost nothing.
+              now.ring().ifPresent(ring -> earlierStarts.keySet().retainAll(ring.participants()));
               for (var superseded : now.supersededSince(state)) {
                 context
                     .getLog()
