@@ -9,7 +9,9 @@ import io.gramme.cli.session.StoppedException;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.ImportWriter;
 import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.causality.RenewedVersion;
 import io.gramme.core.causality.RequestMarks;
+import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.VersionVector;
 import io.gramme.core.datatypes.DataValue;
 import io.gramme.core.datatypes.Field;
@@ -17,6 +19,7 @@ import io.gramme.core.datatypes.HyperLogLog;
 import io.gramme.core.datatypes.Operation;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.DataType;
+import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
@@ -236,6 +239,26 @@ class KeyChangeTest {
     assertThatThrownBy(() -> decide(source))
         .isInstanceOf(RejectedKeyException.class)
         .hasMessageContaining(reason);
+  }
+
+  /** A source with siblings makes a replica keep them, also in a bucket that has renewals. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void overwritesRenewalOfWhatItHasRead(boolean wasRenewed) {
+    keepsSiblings = false;
+    existing = ExistingKeys.OVERWRITE;
+    put(Value.text("before").expiring(new Expiry.At(nowMillis + 60_000)));
+    if (wasRenewed) renew(70_000);
+    KeyChange copy = decide(values("a", "b"));
+    renew(90_000);
+    record = record.merge(copy.versions());
+    assertThat(texts()).containsExactly("a", "b");
+  }
+
+  private void renew(long lifetimeMillis) {
+    var renewed =
+        RenewedVersion.of(record.siblings().versions().get(0), nowMillis + lifetimeMillis);
+    record = record.merge(Siblings.of(renewed.orElseThrow()));
   }
 
   private void merge(KeyChange change) {

@@ -49,11 +49,11 @@ public record ImportWriter(long writerId, long run) {
    * @param replaced stored versions that they supersede, beside those of earlier runs
    */
   public VersionVector past(Siblings replaced) {
-    return replaced
-        .withoutEmptied()
-        .seen()
-        .withoutMarks()
-        .with(new Dot(writerId, base()), HybridTime.ZERO);
+    VersionVector past = replaced.withoutEmptied().seen().withoutMarks();
+    // A renewal may be under way. Those of its own versions would add an entry with each run.
+    for (Version version : replaced.versions())
+      if (!hasCreated(version)) past = past.join(RenewedVersion.allOf(version));
+    return past.with(new Dot(writerId, base()), HybridTime.ZERO);
   }
 
   /**

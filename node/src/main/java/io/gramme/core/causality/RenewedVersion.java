@@ -1,6 +1,7 @@
 package io.gramme.core.causality;
 
 import io.gramme.core.model.Expiry;
+import io.gramme.core.model.Payload;
 import io.gramme.core.model.Value;
 import java.util.Optional;
 
@@ -36,16 +37,35 @@ public final class RenewedVersion {
     long oldMillis = original.expiresMillis().orElse(Long.MAX_VALUE);
     if (expiryMillis <= oldMillis || original.time().equals(HybridTime.LAST))
       return Optional.empty();
-    Dot old = original.dot();
-    long writerId =
-        old.counter() == oldMillis
-            ? old.writerId()
-            : Ballots.unreserved(old.writerId() - WRITER_IDS + old.counter() % WRITER_IDS);
+    long writerId = writerIdOf(original.dot(), oldMillis);
     Dot dot = new Dot(writerId, expiryMillis);
     VersionVector past = original.seen().with(new Dot(writerId, expiryMillis - 1), original.time());
     if (past.covers(dot)) return Optional.empty();
     Value value = ((Value) original.payload()).expiring(new Expiry.At(expiryMillis));
     return Optional.of(new Version(dot, original.time(), past, value));
+  }
+
+  private static long writerIdOf(Dot original, long expiryMillis) {
+    return original.counter() == expiryMillis
+        ? original.writerId()
+        : Ballots.unreserved(original.writerId() - WRITER_IDS + original.counter() % WRITER_IDS);
+  }
+
+  /** The dots of all renewals that a version can get; none unless it has an expiring value. */
+  static VersionVector allOf(Version original) {
+    if (!(original.payload() instanceof Value value && value.expiry() instanceof Expiry.At end))
+      return VersionVector.EMPTY;
+    return VersionVector.EMPTY.with(
+        new Dot(writerIdOf(original.dot(), end.millis()), MAX_COUNTER), original.time());
+  }
+
+  /** Whether a version has the same value as a payload, with a later expiry. */
+  public static boolean prolongs(Version version, Payload payload) {
+    return version.payload() instanceof Value stored
+        && stored.expiry() instanceof Expiry.At end
+        && payload instanceof Value value
+        && value.expiry().hasPassed(end.millis())
+        && value.expiring(end).equals(stored);
   }
 
   /**
