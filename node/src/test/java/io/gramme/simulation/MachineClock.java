@@ -1,21 +1,26 @@
 package io.gramme.simulation;
 
+import io.gramme.core.causality.NodeTime;
 import io.gramme.core.causality.PeerClock;
 import io.gramme.core.causality.SteadyClock;
+import io.gramme.core.causality.SteadyClock.Removal;
+import io.gramme.core.ring.Ring;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
 /** The wrong clock of a machine, and the product's {@link SteadyClock} above it. */
-final class MachineClock implements SteadyClock.Memory {
+final class MachineClock implements SteadyClock.Memory, NodeTime {
 
-  private static final long MAX_DRIFT_MILLIS = 10_000;
+  static final long MAX_DRIFT_MILLIS = 10_000;
   private static final long JUMP_TIMEOUT_MILLIS = 60_000;
 
   private final Machine machine;
   private final World world;
   private long errorMillis;
   private long jumpMillis;
+  private long bootErrorMillis;
+  private boolean isNew = true;
   private OptionalLong storedOffset = OptionalLong.empty();
   private SteadyClock steady;
 
@@ -41,12 +46,44 @@ final class MachineClock implements SteadyClock.Memory {
     return millis;
   }
 
-  boolean isUncertain() {
-    return steady.isUncertain() && !world.has(PlantedFault.FOLLOW_MACHINE_CLOCK);
+  @Override
+  public long getAsLong() {
+    return wallMillis();
+  }
+
+  @Override
+  public boolean isDisputed() {
+    return steady.isDisputed() && !world.has(PlantedFault.SERVE_WITH_DISPUTED_TIME);
+  }
+
+  Removal removal() {
+    return world.has(PlantedFault.FOLLOW_MACHINE_CLOCK) ? Removal.USUAL : steady.removal();
+  }
+
+  void onRing(Ring ring) {
+    steady.onMembers(ring.participants().size());
+  }
+
+  void onPeers() {
+    steady.onPeersChanged();
+  }
+
+  /** The machine starts again, so the stored time is void. Its clock is corrected after a while. */
+  void boot(long wrongMillis, long forMillis) {
+    isNew = false;
+    storedOffset = OptionalLong.empty();
+    bootErrorMillis = wrongMillis;
+    world.timeline.after(forMillis, () -> bootErrorMillis = 0);
+  }
+
+  /** Whether a wrong start still has an effect. */
+  boolean isBooting() {
+    return bootErrorMillis != 0 || storedOffset.isEmpty();
   }
 
   /** A comparison changes nothing until some clock has jumped, apart from the stored offset. */
   void check() {
+    if (world.hasHappened(Event.STARTS_WITH_WRONG_CLOCK) && isDisputed()) world.disturbances.add();
     if (storedOffset.isEmpty() || world.hasHappened(Event.CLOCK_JUMPS) || steady.jumpMillis() != 0)
       steady.check().ifPresent(message -> world.note(() -> machine.id + ": " + message));
   }
@@ -62,11 +99,12 @@ final class MachineClock implements SteadyClock.Memory {
 
   void correct() {
     errorMillis = 0;
+    bootErrorMillis = 0;
     jumpMillis = 0;
   }
 
   private long machineMillis() {
-    return world.trueMillis() + errorMillis + jumpMillis;
+    return world.trueMillis() + errorMillis + jumpMillis + bootErrorMillis;
   }
 
   private List<PeerClock> peers() {
@@ -87,7 +125,7 @@ final class MachineClock implements SteadyClock.Memory {
 
   @Override
   public boolean isNew() {
-    return storedOffset.isEmpty();
+    return isNew;
   }
 
   @Override

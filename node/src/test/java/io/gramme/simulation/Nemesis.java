@@ -10,6 +10,10 @@ public final class Nemesis {
 
   private static final int LONG_SPLIT_MILLIS = 40_000;
   private static final long JUMP_MILLIS = 7_200_000;
+
+  /** The tombstones and tokens of such a clock still become old within a history. */
+  private static final long BOOT_LEAD_MILLIS = 150_000;
+
   private static final int VERSIONS_WITHOUT_INDEXES_PER_MILLE = 400;
 
   private final World world;
@@ -110,6 +114,7 @@ public final class Nemesis {
               () -> hardware.slowMillis = 0);
       case SKEW_CLOCK -> skewClock(machine);
       case JUMP_CLOCK -> jumpClocks(machine);
+      case BOOT_WITH_WRONG_CLOCK -> bootWithWrongClock(machine);
       case MOVE -> move();
       case CHANGE_MEMBERS -> world.operator.changeMembers();
       case DELAY_GOSSIP -> machine.journal.ignoreGossip(random.between(1_000, 15_000));
@@ -211,6 +216,22 @@ public final class Nemesis {
     world.count(Event.CLOCK_JUMPS, machine.id);
     world.disturbances.add();
     machine.clock.skew();
+  }
+
+  /** A machine starts with a wrong clock while another is down. One clock is wrong at a time. */
+  private void bootWithWrongClock(Machine machine) {
+    List<Machine> others =
+        world.members.participants().stream().filter(it -> it != machine).toList();
+    if (others.size() < 2
+        || world.members.inService().stream().anyMatch(it -> it.clock.isBooting())) return;
+    long wrongMillis = random.chance(600) ? BOOT_LEAD_MILLIS : -JUMP_MILLIS;
+    int forMillis = random.between(2_000, 15_000);
+    world.count(Event.CLOCK_JUMPS, 1);
+    world.count(Event.STARTS_WITH_WRONG_CLOCK, 1);
+    world.note(() -> machine.id + " boots with a clock that is off by " + wrongMillis + " ms");
+    random.any(others).crash(false, random.between(1_000, forMillis + 3_000));
+    machine.crash(true, random.below(500));
+    machine.clock.boot(wrongMillis, forMillis);
   }
 
   private void jumpClocks(Machine machine) {

@@ -28,7 +28,6 @@ public final class NodeProcess {
   /** No decision depends on statistics, so all processes share them. */
   private static final NodeStats STATS = new NodeStats(0, Duration.ofDays(1));
 
-  private static final long MAX_CLOCK_DRIFT_MILLIS = 60_000;
   private static final Duration SECOND = Duration.ofSeconds(1);
 
   public final Machine machine;
@@ -58,7 +57,7 @@ public final class NodeProcess {
     this.node =
         new ThisNode(
             machine.id,
-            new HybridClock(machine::wallMillis, MAX_CLOCK_DRIFT_MILLIS),
+            new HybridClock(machine.clock, MachineClock.MAX_DRIFT_MILLIS),
             machine::wallMillis,
             Scenario.CLOCK_TOLERANCE_MILLIS,
             world.random::bits,
@@ -169,6 +168,7 @@ public final class NodeProcess {
 
   private void publishRing() {
     Ring ring = machine.ring();
+    machine.clock.onRing(ring);
     replica.onRing(ring);
     for (RingRecipient each : RingRecipient.values()) inputOf(each).accept(ring);
   }
@@ -190,6 +190,7 @@ public final class NodeProcess {
   }
 
   void onPeers() {
+    machine.clock.onPeers();
     requests.onPeers();
     hints.tell(new HintBuffers.PeersChanged(peers.peers()));
     voting.enrolments.onPeers(peers.peers());

@@ -32,6 +32,8 @@ public enum PlantedFault {
   WIPED_REPLICA_IS_VERIFIED,
   /** A node follows every jump of the machine's clock. */
   FOLLOW_MACHINE_CLOCK,
+  /** A node serves all requests although no peer confirms its time. */
+  SERVE_WITH_DISPUTED_TIME,
   /** A node does not look for missing members at its seeds. */
   ASK_NO_SEEDS,
   /** A node continues with a disk from before a tombstone was reaped. */

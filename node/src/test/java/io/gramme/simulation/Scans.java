@@ -36,7 +36,7 @@ final class Scans {
         Stream.of(
                 new ExpiryPlan(
                     new ExpirySettings(Duration.ofSeconds(2), margin, 10),
-                    process.machine.clock::isUncertain),
+                    process.machine.clock::removal),
                 new ScrubPlan(SCRUBBING, replica.verified, scenario.random.random()),
                 new IndexBuildPlan(
                     BUILD_ENTRIES, it -> replica.store(it).indexState() == IndexState.COMPLETE),

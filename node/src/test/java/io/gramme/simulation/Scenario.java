@@ -106,6 +106,7 @@ public final class Scenario {
     partitions = random.any(List.of(1, 2, 2, 4, 4, 8));
     hasZones = random.chance(300);
     for (Fault fault : Fault.values()) {
+      if (fault == Fault.BOOT_WITH_WRONG_CLOCK) continue;
       boolean isCommon = fault == Fault.STALL || fault == Fault.CHANGE_MEMBERS;
       if (random.chance(isCommon ? 750 : 400)) faults.add(fault);
     }
@@ -125,6 +126,7 @@ public final class Scenario {
     hints = anyHints();
     attempts = random.any(List.of(2, 4, 12));
     voters = new Voters.Limits(random.between(1, 2), random.any(List.of(1L, 5L, 1L << 20)));
+    if (seed % 4 == 1) faults.add(Fault.BOOT_WITH_WRONG_CLOCK);
     fetchesRecords = seed % 2 == 0;
     pageBytes = seed % 4 == 0 ? 300 : 1 << 18;
   }

@@ -25,6 +25,9 @@ public final class PeerClocks {
   /** The age at which a sample expires. */
   static final long MAX_AGE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+  /** A response that has waited through a pause would show a wrong clock. */
+  private static final double MAX_TRIP_SECONDS = 5;
+
   private static final int SAMPLES_PER_PEER = 8;
   private static final int MAX_PEERS = 1_000;
   private static final double MILLIS = 1e3;
@@ -75,6 +78,7 @@ public final class PeerClocks {
     long atNanos = now();
     double tripSeconds = Math.max(0, atNanos - startNanos) / NANOS;
     double offset = peerMillis + tripSeconds / 2 * MILLIS - atNanos / NANOS_PER_MILLI;
+    if (tripSeconds > MAX_TRIP_SECONDS) return;
     removeExpired(atNanos);
     if (samples.size() >= MAX_PEERS && !samples.containsKey(peer)) return;
     Deque<Sample> last = samples.computeIfAbsent(peer, any -> new ArrayDeque<>());

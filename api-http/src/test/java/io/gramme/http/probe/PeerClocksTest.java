@@ -36,6 +36,12 @@ class PeerClocksTest {
   }
 
   @Test
+  void ignoresResponseThatHasWaitedThroughPause() {
+    addSample("bob", 0, 30_000);
+    assertThat(clocks.latest()).isEmpty();
+  }
+
+  @Test
   void assumesPeerTimeAtHalfOfRoundTrip() {
     addSample("bob", 3_000, 40);
     addSample("cat", -250, 10);

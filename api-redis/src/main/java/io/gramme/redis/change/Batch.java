@@ -5,6 +5,7 @@ import io.gramme.core.codec.ByteReader;
 import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.Blob;
+import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.Value;
 import io.gramme.core.patch.ChangeTime;
@@ -67,9 +68,18 @@ public record Batch(Blob key, Lifetime lifetime, int maxValueBytes, List<Task> t
     return tasks.stream().anyMatch(Task::canWrite);
   }
 
-  /** Applies the first tasks in order. */
-  public Applied applyTo(Optional<Value> found, ChangeTime time) {
-    Optional<Value> value = found.filter(it -> !it.expiry().hasPassed(time.nowMillis()));
+  /**
+   * Applies the first tasks in order. Only a vote ends a value, so they run before the expiry of
+   * the one that a round has found, whatever the clock of this node shows.
+   */
+  public Applied applyTo(Optional<Value> found, ChangeTime now) {
+    ChangeTime time =
+        found.isPresent()
+                && found.get().expiry() instanceof Expiry.At end
+                && end.hasPassed(now.nowMillis())
+            ? new ChangeTime(end.millis() - 1, now.clock())
+            : now;
+    Optional<Value> value = found;
     long maxReplyBytes = tasks.size() > 1 && canWrite() ? SHARED_BYTES : MAX_REPLY_BYTES;
     List<Task.Result> results = new ArrayList<>();
     long workBytes = 0;

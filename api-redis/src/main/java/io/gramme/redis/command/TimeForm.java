@@ -1,6 +1,7 @@
 package io.gramme.redis.command;
 
 import io.gramme.core.model.Expiry;
+import io.gramme.core.patch.ChangeTime;
 import io.gramme.redis.resp.Command;
 import java.util.Arrays;
 import java.util.Optional;
@@ -39,8 +40,9 @@ enum TimeForm {
     if (amount > LAST_MILLIS / unitMillis || amount < Long.MIN_VALUE / unitMillis)
       throw invalid(command);
     long millis = amount * unitMillis;
-    if (isRelative)
-      millis = millis > 0 ? key.context().time().after(millis).millis() : key.nowMillis() + millis;
+    ChangeTime time = key.context().time();
+    if (!isRelative) millis = time.clock().expiryAt(millis);
+    else millis = millis > 0 ? time.after(millis).millis() : time.nowMillis() + millis;
     if (millis > LAST_MILLIS) throw invalid(command);
     return new Expiry.At(Math.max(1, millis));
   }

@@ -2,6 +2,7 @@ package io.gramme.redis.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.core.causality.NodeTime;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Lifetime;
@@ -71,6 +72,31 @@ class BatchTest {
     assertThat(applied.value().orElseThrow().data().size()).isEqualTo(300_001);
     assertThat(batch(task("GETDEL k"), task("SET k z")).applyTo(valueOf(300_000), TIME).value())
         .isEmpty();
+  }
+
+  @Test
+  void keepsValueThatItsRoundHasFoundAlive() {
+    var lock = Optional.of(Value.text("ann").expiring(new Expiry.At(200)));
+    assertThat(batch(task("EXISTS k", "PTTL k")).applyTo(lock, TIME).results().get(0).replies())
+        .containsExactly(Reply.of(1), Reply.of(1));
+  }
+
+  @Test
+  void convertsPointInTimeAfterJumpOfClock() {
+    NodeTime ahead =
+        new NodeTime() {
+          @Override
+          public long getAsLong() {
+            return 9_000;
+          }
+
+          @Override
+          public long expiryAt(long clientMillis) {
+            return clientMillis + 8_000;
+          }
+        };
+    var applied = batch(task("PEXPIREAT k 1500")).applyTo(valueOf(1), new ChangeTime(9_000, ahead));
+    assertThat(applied.value().map(Value::expiry)).hasValue(new Expiry.At(9_500));
   }
 
   @Test

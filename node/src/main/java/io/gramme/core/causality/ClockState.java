@@ -10,13 +10,21 @@ import java.util.function.ToLongFunction;
  *
  * @param offset offset of the node's time
  * @param wallOffset offset of the machine's clock at the last check
- * @param since uptime since which the machine's clock has not jumped
+ * @param since uptime since which the machine's clock has neither jumped nor been contradicted
  * @param isProven whether the node's time is confirmed by more than the machine's clock, which may
  *     have been wrong at its start
  * @param isContradicted whether the clocks of most responding nodes show another time
+ * @param support what speaks for the node's time
+ * @param isOpposed whether most responding nodes use another time, which may be the right one
  */
 record ClockState(
-    long offset, long wallOffset, long since, boolean isProven, boolean isContradicted) {
+    long offset,
+    long wallOffset,
+    long since,
+    boolean isProven,
+    boolean isContradicted,
+    Support support,
+    boolean isOpposed) {
 
   /**
    * The largest change that counts as a correction of the machine's clock and is applied at once.
@@ -30,6 +38,22 @@ record ClockState(
    * @param jumpTimeout time after which a jump is accepted if no other node contradicts it
    */
   record Limits(long maxDrift, long jumpTimeout) {}
+
+  /** What speaks for the time of a node. */
+  enum Support {
+    /** Nothing but the clock of a machine, which may have been wrong at its start. */
+    NONE,
+    /** The node has used the time without opposition, or has no data yet. */
+    OWN,
+    /** Other nodes have had the same time, and it has not stepped since. */
+    PEERS
+  }
+
+  /** The state before the first comparison. */
+  static ClockState start(
+      long offset, long wallOffset, long up, boolean isProven, Support support) {
+    return new ClockState(offset, wallOffset, up, isProven, false, support, false);
+  }
 
   /**
    * The difference between the machine's clock and the node's time; 0 if it is only a correction.
@@ -46,7 +70,8 @@ record ClockState(
 
   /** The state after a sleep of the machine, during which the uptime did not advance. */
   ClockState slept(long millis) {
-    return new ClockState(offset + millis, wallOffset + millis, since, isProven, isContradicted);
+    return new ClockState(
+        offset + millis, wallOffset + millis, since, isProven, isContradicted, support, isOpposed);
   }
 
   /**
@@ -58,11 +83,41 @@ record ClockState(
    */
   ClockState check(long wallNow, long up, List<PeerClock> peers, Limits limits) {
     Votes votes = new Votes(peers, limits.maxDrift());
-    long from = isUnchanged(wallNow) ? since : up;
     boolean isAgainst = votes.areAgainst(PeerClock::wallOffsetMillis, wallNow);
-    boolean isBelieved = up - from >= limits.jumpTimeout() && !isAgainst;
-    long next = isBelieved ? wallNow : followed(wallNow, votes);
-    return new ClockState(next, wallNow, from, isProven || isBelieved, isAgainst);
+    long from = isUnchanged(wallNow) && !isAgainst ? since : up;
+    boolean isBelieved = up - from >= limits.jumpTimeout();
+    // Of two times without any support, the earlier one ends nothing too early.
+    boolean isCorrected =
+        !isProven && support == Support.NONE && peers.isEmpty() && wallNow < offset;
+    long next = isBelieved || isCorrected ? wallNow : followed(wallNow, votes);
+    boolean isOwn = support == Support.NONE ? isBelieved : jump(next) != 0;
+    return new ClockState(
+            next,
+            wallNow,
+            from,
+            isProven || isBelieved,
+            isAgainst,
+            isOwn ? Support.OWN : support,
+            isOpposed)
+        .judged(peers, limits);
+  }
+
+  /**
+   * The state with the verdict of the other nodes on the same time. A time that peers have
+   * confirmed holds against slower ones. It does not against faster ones: a frozen machine counts
+   * too little time.
+   */
+  ClockState judged(List<PeerClock> peers, Limits limits) {
+    if (peers.isEmpty()) return with(support, false);
+    Votes votes = new Votes(peers, Math.max(MAX_STEP, limits.maxDrift()));
+    if (!votes.areAgainst(PeerClock::steadyOffsetMillis, offset)) return with(Support.PEERS, false);
+    return support == Support.PEERS
+        ? with(support, votes.hasLaterThan(offset))
+        : with(Support.NONE, true);
+  }
+
+  private ClockState with(Support next, boolean isOpposedNow) {
+    return new ClockState(offset, wallOffset, since, isProven, isContradicted, next, isOpposedNow);
   }
 
   /** The time of most nodes. Without a majority, this node's time continues. */
@@ -83,6 +138,10 @@ record ClockState(
 
     private long near(ToLongFunction<PeerClock> offset, long wanted) {
       return peers.stream().filter(it -> isNear(offset.applyAsLong(it), wanted)).count();
+    }
+
+    boolean hasLaterThan(long offset) {
+      return peers.stream().anyMatch(it -> it.steadyOffsetMillis() - offset > maxDrift);
     }
 
     boolean areFor(ToLongFunction<PeerClock> offset, long wanted) {

@@ -5,12 +5,11 @@ import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Value;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
-import java.util.function.LongUnaryOperator;
 
 /**
- * A hybrid logical clock (Kulkarni et al. 2014). It never goes back, and it follows the times of
- * other nodes unless they are too far ahead of the wall clock.
+ * A hybrid logical clock (Kulkarni et al. 2014). It follows the times of other nodes unless they
+ * are too far ahead of the wall clock. It goes back only with a large step of that clock: a time
+ * from before the correction would end the data types that it updates.
  *
  * <p>Thread-safe.
  */
@@ -18,36 +17,42 @@ public final class HybridClock {
 
   private static final long MILLIS = 1_000;
 
-  private final LongSupplier wallMillis;
-  private final LongUnaryOperator expiryStart;
+  private final NodeTime time;
   private final long maxDriftMillis;
   private final AtomicLong last = new AtomicLong();
   private final AtomicLong ignored = new AtomicLong();
 
   /**
-   * @param wallMillis wall clock, in milliseconds since 1970
+   * @param time the wall clock
    * @param maxDriftMillis largest difference to the wall clock at which this clock follows a
    *     foreign time
    */
-  public HybridClock(LongSupplier wallMillis, long maxDriftMillis) {
-    this(wallMillis, lifetime -> wallMillis.getAsLong(), maxDriftMillis);
-  }
-
-  /** A clock that uses the node's time. */
-  public HybridClock(SteadyClock time, long maxDriftMillis) {
-    this(time, time::expiryStart, maxDriftMillis);
-  }
-
-  private HybridClock(LongSupplier wallMillis, LongUnaryOperator expiryStart, long maxDriftMillis) {
-    this.wallMillis = wallMillis;
-    this.expiryStart = expiryStart;
+  public HybridClock(NodeTime time, long maxDriftMillis) {
+    this.time = time;
     this.maxDriftMillis = maxDriftMillis;
   }
 
-  /** A time later than all earlier ones. */
+  /** The wall clock. */
+  public NodeTime time() {
+    return time;
+  }
+
+  /** How far a right time can be ahead: a node that is ahead follows one that is ahead of it. */
+  public long maxLeadMillis() {
+    return 2 * Math.max(ClockState.MAX_STEP, maxDriftMillis);
+  }
+
+  /** A time later than all earlier ones that are within the {@link #maxLeadMillis}. */
   public HybridTime now() {
-    long wall = HybridTime.ofMillis(wallMillis.getAsLong()).packed();
-    return new HybridTime(last.updateAndGet(previous -> Math.max(previous + 1, wall)));
+    return new HybridTime(last.updateAndGet(this::after));
+  }
+
+  /** It reads the wall clock last, so that a pause of the thread does not look like a step. */
+  private long after(long previous) {
+    long millis = time.getAsLong();
+    long wall = HybridTime.ofMillis(millis).packed();
+    boolean hasStepped = new HybridTime(previous).millis() - millis > maxLeadMillis();
+    return hasStepped ? wall : Math.max(previous + 1, wall);
   }
 
   /**
@@ -55,22 +60,22 @@ public final class HybridClock {
    */
   public long expiryStartMillis(Payload payload) {
     if (payload instanceof DataTypeUpdate update)
-      return expiryStart.applyAsLong(update.lifetime().seconds() * MILLIS);
+      return time.expiryStart(update.lifetime().seconds() * MILLIS);
     boolean expires = payload instanceof Value value && value.expiry() instanceof Expiry.After;
-    return expiryStart.applyAsLong(
+    return time.expiryStart(
         expires ? ((Expiry.After) ((Value) payload).expiry()).seconds() * MILLIS : 0);
   }
 
   /** The same for a lifetime in milliseconds. */
   public long expiryStartMillis(long lifetimeMillis) {
-    return expiryStart.applyAsLong(lifetimeMillis);
+    return time.expiryStart(lifetimeMillis);
   }
 
   /**
    * Makes later times follow {@code foreign}. A time that is too far ahead is ignored and counted.
    */
   public void observe(HybridTime foreign) {
-    if (foreign.millis() > wallMillis.getAsLong() + maxDriftMillis) {
+    if (foreign.millis() > time.getAsLong() + maxDriftMillis) {
       ignored.incrementAndGet();
     } else {
       last.accumulateAndGet(foreign.packed(), Math::max);

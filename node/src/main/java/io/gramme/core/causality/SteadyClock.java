@@ -1,5 +1,6 @@
 package io.gramme.core.causality;
 
+import io.gramme.core.causality.ClockState.Support;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,11 +13,12 @@ import java.util.function.Supplier;
  * The time of a node. It determines when values expire, the order of writes, and deadlines. It
  * follows the machine's clock unless that clock jumps. After a jump it continues as before, until
  * the other nodes confirm the jump. If no node contradicts the jump, the timeout suffices. A node
- * whose clock is wrong uses the time of most other nodes.
+ * whose clock is wrong uses the time of most other nodes. Without such a majority, its time is
+ * disputed.
  *
  * <p>Thread-safe.
  */
-public final class SteadyClock implements LongSupplier {
+public final class SteadyClock implements NodeTime {
 
   /** The clocks are read again if the thread was interrupted for longer between the two reads. */
   private static final long MAX_READ_MILLIS = 50;
@@ -49,6 +51,15 @@ public final class SteadyClock implements LongSupplier {
     void store(long offsetMillis);
   }
 
+  /** When a replica may replace the values that have expired. */
+  public enum Removal {
+    /** Not now, because the time may be wrong. */
+    PAUSED,
+    USUAL,
+    /** At once, because the time is about to step back, and they would return. */
+    URGENT
+  }
+
   /** The clocks of the machine at one moment. */
   private record Reading(long wall, long up) {
 
@@ -61,6 +72,7 @@ public final class SteadyClock implements LongSupplier {
   private final Memory memory;
   private final ClockState.Limits limits;
   private final AtomicReference<ClockState> state;
+  private volatile boolean isOnlyMember;
   private OptionalLong sleep;
   private long reportedJump;
 
@@ -81,10 +93,11 @@ public final class SteadyClock implements LongSupplier {
   private ClockState start(Reading now) {
     OptionalLong stored = memory.offsetMillis();
     if (stored.isPresent() && sleep.isPresent())
-      return new ClockState(
-          stored.getAsLong() + sleep.getAsLong(), now.offset(), now.up(), true, false);
+      return ClockState.start(
+          stored.getAsLong() + sleep.getAsLong(), now.offset(), now.up(), true, Support.OWN);
     boolean isOld = sleep.isPresent() && sleep.getAsLong() + now.up() >= limits.jumpTimeout();
-    return new ClockState(now.offset(), now.offset(), now.up(), isOld || memory.isNew(), false);
+    Support support = memory.isNew() ? Support.OWN : Support.NONE;
+    return ClockState.start(now.offset(), now.offset(), now.up(), isOld || memory.isNew(), support);
   }
 
   /** The time in milliseconds since 1970. */
@@ -100,6 +113,7 @@ public final class SteadyClock implements LongSupplier {
    * that lives longer than the jump timeout gets the later of both times: it may expire too late,
    * but never too early.
    */
+  @Override
   public long expiryStart(long lifetimeMillis) {
     Reading now = read();
     ClockState known = state.get();
@@ -111,6 +125,36 @@ public final class SteadyClock implements LongSupplier {
     return isSettled || lifetimeMillis < limits.jumpTimeout() - unconfirmedMillis
         ? steady
         : Math.max(steady, now.wall());
+  }
+
+  /**
+   * After the machine's clock has jumped back, the client may have either time. An end before the
+   * jump timeout then counts by the machine's clock: it may come too late, but never too early.
+   */
+  @Override
+  public long expiryAt(long clientMillis) {
+    long jump = jumpMillis();
+    boolean isAtRisk =
+        jump < 0
+            && !state.get().isContradicted()
+            && clientMillis < getAsLong() + limits.jumpTimeout();
+    return isAtRisk ? clientMillis - jump : clientMillis;
+  }
+
+  @Override
+  public boolean isDisputed() {
+    ClockState known = state.get();
+    return !isOnlyMember && (known.isOpposed() || known.support() == Support.NONE);
+  }
+
+  /** The only member of a ring has no better time than its own. */
+  public void onMembers(int count) {
+    isOnlyMember = count == 1;
+  }
+
+  /** Judges the time before requests use a new peer. Unlike {@link #check}, it never blocks. */
+  public void onPeersChanged() {
+    state.updateAndGet(known -> known.judged(sources.peers().get(), limits));
   }
 
   /** The difference between the machine's clock and this one; 0 without a jump. */
@@ -132,10 +176,17 @@ public final class SteadyClock implements LongSupplier {
     return skews.isEmpty() ? 0 : skews.get((skews.size() - 1) / 2);
   }
 
-  /** Whether the time may be wrong. The node then deletes no expired data. */
+  /** Whether the time or the machine's clock may be wrong. */
   public boolean isUncertain() {
+    return removal() != Removal.USUAL;
+  }
+
+  public Removal removal() {
     ClockState known = state.get();
-    return jumpMillis() != 0 || !known.isProven() || known.isContradicted();
+    long jump = jumpMillis();
+    if (jump > 0 || !known.isProven() || known.isContradicted() || isDisputed())
+      return Removal.PAUSED;
+    return jump == 0 ? Removal.USUAL : Removal.URGENT;
   }
 
   /**
@@ -148,11 +199,13 @@ public final class SteadyClock implements LongSupplier {
     OptionalLong all = sleep(now);
     long slept = all.isPresent() && sleep.isPresent() ? all.getAsLong() - sleep.getAsLong() : 0;
     sleep = all;
-    ClockState before = state.get();
-    ClockState awake = slept > ClockState.MAX_STEP ? before.slept(slept) : before;
-    ClockState after = awake.check(now.offset(), now.up(), sources.peers().get(), limits);
-    state.set(after);
-    all.ifPresent(asleep -> store(after.offset() - asleep));
+    ClockState after =
+        state.updateAndGet(
+            known ->
+                (slept > ClockState.MAX_STEP ? known.slept(slept) : known)
+                    .check(now.offset(), now.up(), sources.peers().get(), limits));
+    // The next process trusts the stored time.
+    if (!isDisputed()) all.ifPresent(asleep -> store(after.offset() - asleep));
     return jumpReport(after.jump(now.offset()));
   }
 
@@ -167,13 +220,13 @@ public final class SteadyClock implements LongSupplier {
     reportedJump = jump;
     return Optional.of(
         jump == 0
-            ? "The clock of this machine is followed again. Expired values are deleted again"
+            ? "The clock of this machine is followed again"
             : "The clock of this machine is "
                 + Math.abs(jump) / 1_000
                 + " s "
                 + (jump > 0 ? "ahead of" : "behind")
-                + " the time that has passed, or that most nodes have. This node keeps its own time"
-                + " and deletes no expired values. Correct the clock");
+                + " the time that has passed, or that most nodes have. This node keeps its own time."
+                + " Correct the clock");
   }
 
   /** The time that the machine has slept since its start. */

@@ -1,5 +1,6 @@
 package io.gramme.core.patch;
 
+import io.gramme.core.causality.NodeTime;
 import io.gramme.core.model.Expiry;
 import java.util.function.LongUnaryOperator;
 
@@ -7,18 +8,33 @@ import java.util.function.LongUnaryOperator;
  * The time of a change.
  *
  * @param nowMillis milliseconds since 1970
- * @param expiryStart for a lifetime in milliseconds, the time from which it counts. It differs from
- *     {@code nowMillis} only after a jump of the clock
+ * @param clock gives the ends of new lifetimes, which differ only after a jump of the clock
  */
-public record ChangeTime(long nowMillis, LongUnaryOperator expiryStart) {
+public record ChangeTime(long nowMillis, NodeTime clock) {
+
+  public ChangeTime(long nowMillis, LongUnaryOperator expiryStart) {
+    this(
+        nowMillis,
+        new NodeTime() {
+          @Override
+          public long getAsLong() {
+            return nowMillis;
+          }
+
+          @Override
+          public long expiryStart(long lifetimeMillis) {
+            return expiryStart.applyAsLong(lifetimeMillis);
+          }
+        });
+  }
 
   /** The time of a clock that has not jumped. */
   public static ChangeTime at(long nowMillis) {
-    return new ChangeTime(nowMillis, lifetimeMillis -> nowMillis);
+    return new ChangeTime(nowMillis, () -> nowMillis);
   }
 
   /** The expiry of a value whose lifetime begins now. */
   public Expiry.At after(long lifetimeMillis) {
-    return new Expiry.At(expiryStart.applyAsLong(lifetimeMillis) + lifetimeMillis);
+    return new Expiry.At(clock.expiryStart(lifetimeMillis) + lifetimeMillis);
   }
 }

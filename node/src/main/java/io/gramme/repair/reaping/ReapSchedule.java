@@ -141,9 +141,11 @@ public final class ReapSchedule {
         || waitingBytes >= MAX_WAITING_BYTES;
   }
 
+  /** After a correction of the clock, the last scan can be in the future. */
   private boolean isDue(int partition, long nowMillis) {
     return nextPages.containsKey(partition)
         || (!roundsByPartition.containsKey(partition)
-            && lastScanMillis.get(partition) <= nowMillis - settings.scanEvery().toMillis());
+            && Math.abs(nowMillis - lastScanMillis.get(partition))
+                >= settings.scanEvery().toMillis());
   }
 }

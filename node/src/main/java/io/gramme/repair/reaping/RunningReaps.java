@@ -141,7 +141,9 @@ public final class RunningReaps implements Worker {
 
   @Override
   public void onTick() {
-    schedule.onTick(host.node().nowMillis()).forEach(this::begin);
+    // A fast clock would cut the grace period short.
+    if (!host.node().clock().time().isDisputed())
+      schedule.onTick(host.node().nowMillis()).forEach(this::begin);
     dependencies.view().accept(view());
   }
 

@@ -1,11 +1,13 @@
 package io.gramme.repair.scanning;
 
 import io.gramme.config.NodeSettings.ExpirySettings;
+import io.gramme.core.causality.SteadyClock.Removal;
 import io.gramme.platform.admission.WorkKind;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.Expired;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Replaces expired values by tombstones, one partition after the other. A scan costs one index
@@ -13,18 +15,25 @@ import java.util.function.BooleanSupplier;
  */
 public final class ExpiryPlan implements ScanPlan {
 
+  /** The margin before a step of the time. It still exceeds the difference between right clocks. */
+  private static final long URGENT_MARGIN_MILLIS = 3_000;
+
   private final ExpirySettings settings;
-  private final BooleanSupplier isClockUncertain;
+  private final Supplier<Removal> removal;
   private int partitions;
   private int scansLeft;
   private ExpireValues last = new ExpireValues(0, 0, 0);
 
   /**
-   * @param isClockUncertain whether the wall clock may be wrong; then no value expires
+   * @param removal what the clock of the node allows
    */
-  public ExpiryPlan(ExpirySettings settings, BooleanSupplier isClockUncertain) {
+  public ExpiryPlan(ExpirySettings settings, Supplier<Removal> removal) {
     this.settings = settings;
-    this.isClockUncertain = isClockUncertain;
+    this.removal = removal;
+  }
+
+  public ExpiryPlan(ExpirySettings settings, BooleanSupplier isClockUncertain) {
+    this(settings, () -> isClockUncertain.getAsBoolean() ? Removal.PAUSED : Removal.USUAL);
   }
 
   @Override
@@ -42,19 +51,19 @@ public final class ExpiryPlan implements ScanPlan {
   public void onTick(Duration tick) {
     long everyMillis = Math.max(1, settings.scanEvery().toMillis());
     long scans = Math.max(1, partitions * tick.toMillis() / everyMillis);
-    scansLeft = (int) Math.min(scans, partitions);
+    scansLeft = removal.get() == Removal.URGENT ? partitions : (int) Math.min(scans, partitions);
   }
 
   @Override
   public Next next(long nowMillis) {
-    if (scansLeft == 0 || isClockUncertain.getAsBoolean()) return new Wait();
+    if (scansLeft == 0 || removal.get() == Removal.PAUSED) return new Wait();
     scansLeft--;
     return expire((last.partition() + 1) % partitions, 0, nowMillis);
   }
 
   @Override
   public Next onSlice(long nowMillis) {
-    if (isClockUncertain.getAsBoolean()) return new Wait();
+    if (removal.get() == Removal.PAUSED) return new Wait();
     return expire(last.partition(), settings.sliceLimit(), nowMillis);
   }
 
@@ -76,7 +85,9 @@ public final class ExpiryPlan implements ScanPlan {
   }
 
   private Next expire(int partition, int limit, long nowMillis) {
-    last = new ExpireValues(partition, nowMillis - settings.margin().toMillis(), limit);
+    long margin = settings.margin().toMillis();
+    if (removal.get() == Removal.URGENT) margin = Math.min(margin, URGENT_MARGIN_MILLIS);
+    last = new ExpireValues(partition, nowMillis - margin, limit);
     return last;
   }
 }

@@ -193,6 +193,7 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
                     new VersionSource(
                         create.identity(),
                         node.nowMillis(),
+                        node.clock(),
                         dependencies.incarnation().getAsLong(),
                         node.randomness());
                 Decision decision =

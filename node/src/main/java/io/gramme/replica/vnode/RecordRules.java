@@ -1,5 +1,6 @@
 package io.gramme.replica.vnode;
 
+import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.causality.ReplicationPolicy;
@@ -141,11 +142,23 @@ public record RecordRules(
    *
    * @param identity time and name of the request
    * @param wallMillis time for the expiry of values
+   * @param clock the clock of that time
    * @param incarnation current incarnation of the store
    * @param writerIds source of random writer ids
    */
   public record VersionSource(
-      WriteIdentity identity, long wallMillis, long incarnation, LongSupplier writerIds) {}
+      WriteIdentity identity,
+      long wallMillis,
+      HybridClock clock,
+      long incarnation,
+      LongSupplier writerIds) {
+
+    /** The source of a replica whose clock is right. */
+    public VersionSource(
+        WriteIdentity identity, long wallMillis, long incarnation, LongSupplier writerIds) {
+      this(identity, wallMillis, new HybridClock(() -> wallMillis, 0), incarnation, writerIds);
+    }
+  }
 
   static LocalRecord resolve(LocalRecord record) {
     Siblings kept = record.policy().reconciliation().resolve(record.siblings());

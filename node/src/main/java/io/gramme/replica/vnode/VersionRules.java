@@ -3,6 +3,7 @@ package io.gramme.replica.vnode;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.causality.Reconciliation;
+import io.gramme.core.causality.RenewedVersion;
 import io.gramme.core.causality.RequestMarks;
 import io.gramme.core.causality.RequestMarks.Limits;
 import io.gramme.core.causality.Siblings;
@@ -58,7 +59,8 @@ record VersionRules(
 
   Change create(Payload payload) {
     if (hasTimeFarAhead()) return new Change.Refuse(Reason.CONTEXT_OUTDATED);
-    return payload instanceof DataTypeUpdate update ? update(update) : write(payload);
+    if (!(payload instanceof DataTypeUpdate update)) return write(payload);
+    return endsStatesEarly(update) ? new Change.Refuse(Reason.CONTEXT_OUTDATED) : update(update);
   }
 
   private Change write(Payload payload) {
@@ -119,7 +121,18 @@ record VersionRules(
   private boolean hasTimeFarAhead() {
     long millis = seen.latestTime().millis();
     if (!identity().isCorrectable()) millis = Math.max(millis, identity().time().millis());
-    return millis > source.wallMillis() + MAX_LEAD_OVER_CLOCK_MILLIS
+    return isUnexplained(millis, MAX_LEAD_OVER_CLOCK_MILLIS);
+  }
+
+  /** The time of an update ends the states before it, also those that this replica lacks. */
+  private boolean endsStatesEarly(DataTypeUpdate update) {
+    if (update.lifetime().seconds() == 0 && !record.siblings().hasExpiringState()) return false;
+    long millis = identity().time().atLeastAfter(seen.latestTime()).millis();
+    return isUnexplained(millis, source.clock().maxLeadMillis());
+  }
+
+  private boolean isUnexplained(long millis, long maxLeadMillis) {
+    return millis > source.wallMillis() + maxLeadMillis
         && millis > record.siblings().seen().latestTime().millis() + MAX_LEAD_OVER_STORED_MILLIS;
   }
 
@@ -132,10 +145,8 @@ record VersionRules(
     VersionVector dots = record.siblings().seen();
     RequestMarks stored = dots.marks();
     if (stored.contains(identity())) return unchanged();
-    if (update.isRepeatable()
-        && stored.hasRemoveAfter(identity())
-        && stored.mayHaveLost(identity(), Limits.DATA_TYPE, dots, seen)) return tooLate();
-    if (hasOutlasted(update.lifetime())) return tooLate();
+    if (mayHaveLostCopy(update, operation, dots, stored) || hasOutlasted(update.lifetime()))
+      return tooLate();
     if (operation.isAssigning() && needsLaterTime()) return laterVersion();
     // An increment has no second copy, so it needs a mark only to record its removes.
     RequestMarks.Change marks =
@@ -164,6 +175,20 @@ record VersionRules(
             source.incarnation(),
             source.writerIds());
     return withinLimits(operation, updated);
+  }
+
+  /**
+   * Whether the mark of another copy may be gone, and a second effect would do harm. No node
+   * repeats an increment, but a browser can resend one that has a final time.
+   */
+  private boolean mayHaveLostCopy(
+      DataTypeUpdate update, Operation operation, VersionVector dots, RequestMarks stored) {
+    if (update.isRepeatable())
+      return stored.hasRemoveAfter(identity())
+          && stored.mayHaveLost(identity(), Limits.DATA_TYPE, dots, seen);
+    return operation.isRemoving()
+        && !identity().isCorrectable()
+        && stored.mayHaveLost(identity().repeated(), Limits.DATA_TYPE, dots, seen);
   }
 
   /**
@@ -218,7 +243,9 @@ record VersionRules(
   private boolean hasCopyOf(Payload payload) {
     HybridTime time = identity().time().atLeastAfter(seen.latestTime());
     for (Version version : record.siblings().versions())
-      if (version.time().equals(time) && version.payload().equals(payload)) return true;
+      if (version.time().equals(time)
+          && (version.payload().equals(payload) || RenewedVersion.prolongs(version, payload)))
+        return true;
     return false;
   }
 
@@ -261,6 +288,7 @@ record VersionRules(
    * without a context supersedes such values, because they read as deleted.
    */
   private LocalRecord deletedOnceExpired() {
+    if (source.clock().time().isDisputed()) return record;
     LocalRecord now = record.asOf(source.wallMillis());
     return now.siblings().isDeleted() ? now : record;
   }

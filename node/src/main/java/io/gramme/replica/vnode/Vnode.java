@@ -217,6 +217,7 @@ public final class Vnode extends AbstractBehavior<Command> {
               new VersionSource(
                   create.identity(),
                   node.nowMillis(),
+                  node.clock(),
                   dependencies.incarnation().getAsLong(),
                   node.randomness());
           Change change =

@@ -1,5 +1,6 @@
 package io.gramme.request.consensus;
 
+import io.gramme.core.causality.NodeTime;
 import io.gramme.core.model.NodeId;
 import io.gramme.platform.stats.ConsensusOutcome;
 import io.gramme.platform.stats.NodeStats;
@@ -25,6 +26,7 @@ import java.util.function.Consumer;
 public final class ConsensusRequests {
 
   private static final Refusal STOPPING = new Refusal.NotReady("the node stops");
+  private static final Refusal DISPUTED = new Refusal.NotReady(NodeTime.DISPUTED);
 
   private final ConsensusNode node;
   private final AtomicInteger forwarded = new AtomicInteger();
@@ -48,7 +50,7 @@ public final class ConsensusRequests {
    * Runs the request of a client.
    *
    * @param trace receives the events of the request; {@link Trace#NONE} for no explanation
-   * @param callback receives the outcome once, in the thread of an actor: it must not block
+   * @param callback receives the outcome once, perhaps in the thread of an actor: it must not block
    */
   public void submit(
       ConsensusPlan plan, Duration timeout, Trace trace, Consumer<Decision> callback) {
@@ -57,6 +59,10 @@ public final class ConsensusRequests {
           node.stats().count(outcome(plan, decision));
           callback.accept(decision);
         };
+    if (isTimeDisputed()) {
+      counting.accept(new Decision.Refused(DISPUTED));
+      return;
+    }
     node.host()
         .run(
             new Coordinators.Run(
@@ -88,6 +94,8 @@ public final class ConsensusRequests {
     ConsensusPlan plan = forward.plan();
     if (isStopping) {
       reject(forward, STOPPING);
+    } else if (isTimeDisputed()) {
+      reject(forward, DISPUTED);
     } else if (node.host().replicas(plan.partition(), plan.replicas()).isEmpty()) {
       reject(forward, RoundRunner.NOT_SERVING);
     } else {
@@ -101,6 +109,11 @@ public final class ConsensusRequests {
                       new ForwardedCoordinator(node, host, request, forward, this::onForwardEnded),
                   why -> reject(forward, why)));
     }
+  }
+
+  /** Any round can end a value, also that of a read. */
+  private boolean isTimeDisputed() {
+    return node.host().clock().time().isDisputed();
   }
 
   private void reject(Forward forward, Refusal why) {

@@ -37,7 +37,7 @@ record Renewals(
       ReadOutcome.Found found,
       WriteOptions options,
       long untilMillis) {
-    var time = new ChangeTime(view.nowMillis(), view.clock()::expiryStartMillis);
+    var time = new ChangeTime(view.nowMillis(), view.time());
     Optional<RenewalPlan> plan =
         RenewalPlan.of(planner, key, found.siblings(), options, time, untilMillis);
     if (plan.isEmpty())

@@ -24,6 +24,14 @@ class HybridClockTest {
   private final HybridClock clock = new HybridClock(wall::get, DRIFT_MILLIS);
 
   @Test
+  void followsLargeCorrectionOfWallClock() {
+    wall.set(7_200_000);
+    clock.now();
+    wall.set(1_000);
+    assertThat(clock.now()).isEqualTo(HybridTime.ofMillis(1_000));
+  }
+
+  @Test
   void followsWallClock() {
     clock.now();
     wall.set(2_000);

@@ -2,10 +2,13 @@ package io.gramme.core.causality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.core.causality.SteadyClock.Removal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes on machines whose clocks jump, stop, or are wrong from the start. */
 class SteadyClockTest {
@@ -69,6 +72,7 @@ class SteadyClockTest {
               10 * SECOND,
               TIMEOUT);
       nodes.add(this);
+      nodes.forEach(node -> node.clock.onMembers(nodes.size()));
     }
 
     private long wall() {
@@ -243,6 +247,61 @@ class SteadyClockTest {
     assertThat(ann.clock.jumpMillis()).isZero();
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {2 * HOUR, -2 * HOUR})
+  void disputesWrongStartUntilMajorityHasTime(long wrong) {
+    Node ann = new Node(0);
+    Node cat = new Node(0);
+    pass(TIMEOUT);
+    nodes.remove(cat);
+    Node bob = new Node(wrong, new Stored(false));
+    assertThat(bob.clock.removal()).as("before the first probe").isEqualTo(Removal.PAUSED);
+    pass(HOUR);
+    assertThat(bob.clock.isDisputed()).isTrue();
+    assertThat(ann.clock.isDisputed()).isEqualTo(wrong > 0);
+
+    nodes.remove(ann);
+    pass(MINUTE);
+    assertThat(bob.clock.isDisputed()).as("without any peer").isTrue();
+    assertThat(bob.stored.offset).as("the time for the next process").isEmpty();
+
+    nodes.addAll(List.of(ann, cat));
+    pass(SECOND);
+    assertThat(nodes).allMatch(node -> node.error() == 0 && !node.clock.isDisputed());
+  }
+
+  @Test
+  void confirmsStartByFirstPeerOrByTimeout() {
+    Node ann = new Node(0, new Stored(false));
+    assertThat(ann.clock.isDisputed()).as("as the only member").isFalse();
+    ann.clock.onMembers(3);
+    assertThat(ann.clock.isDisputed()).isTrue();
+    pass(TIMEOUT);
+    assertThat(ann.clock.isDisputed()).isFalse();
+    Node bob = new Node(0, new Stored(false));
+    bob.clock.onPeersChanged();
+    assertThat(bob.clock.isDisputed()).isFalse();
+  }
+
+  @Test
+  void followsCorrectionOfFastClockAtOnceWhenMachineHasJustStarted() {
+    Node ann = new Node(2 * HOUR, new Stored(false));
+    pass(MINUTE);
+    ann.wrongMillis = 0;
+    pass(SECOND);
+    assertThat(ann.error()).isZero();
+  }
+
+  @Test
+  void keepsLifetimesBeforeTimeStepsBack() {
+    Node ann = new Node(2 * HOUR);
+    ann.wrongMillis = 0;
+    pass(SECOND);
+    assertThat(ann.clock.removal()).isEqualTo(Removal.URGENT);
+    assertThat(ann.clock.expiryAt(trueMillis + MINUTE)).isEqualTo(ann.clock.getAsLong() + MINUTE);
+    assertThat(ann.clock.expiryAt(trueMillis + 3 * HOUR)).isEqualTo(trueMillis + 3 * HOUR);
+  }
+
   @Test
   void addsSleepOfMachine() {
     Node ann = new Node(0);
@@ -262,7 +321,7 @@ class SteadyClockTest {
     pass(SECOND);
     assertThat(ann.clock.check()).isEmpty();
     ann.wrongMillis = 2 * HOUR;
-    assertThat(ann.clock.check().orElseThrow()).contains("7200 s ahead of").contains("no expired");
+    assertThat(ann.clock.check().orElseThrow()).contains("7200 s ahead of").contains("own time");
     assertThat(ann.clock.check()).isEmpty();
     ann.wrongMillis = 0;
     assertThat(ann.clock.check().orElseThrow()).contains("followed again");

@@ -8,6 +8,7 @@ import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.SteadyClock.Removal;
 import io.gramme.core.causality.Version;
 import io.gramme.core.causality.VersionVector;
 import io.gramme.core.model.Expiry;
@@ -84,7 +85,7 @@ class ReapingTest extends TwoReplicasFixture {
     startAntiEntropy();
     setPeers(true);
     var expiry = new NodeSettings.ExpirySettings(Duration.ofSeconds(1), Duration.ZERO, 16);
-    startScanner(new ExpiryPlan(expiry, () -> false));
+    startScanner(new ExpiryPlan(expiry, () -> Removal.USUAL));
     var reaps =
         new RunningReaps.Dependencies(
             antiEntropy.narrow(),

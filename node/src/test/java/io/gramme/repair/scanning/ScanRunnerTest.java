@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.FastTicks;
 import io.gramme.config.NodeSettings.ExpirySettings;
 import io.gramme.core.causality.HybridClock;
+import io.gramme.core.causality.SteadyClock.Removal;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
@@ -19,7 +20,7 @@ import io.gramme.replica.vnode.protocol.MaintenanceProtocol.Expired;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.AutoClose;
@@ -41,7 +42,7 @@ class ScanRunnerTest {
   private final TestProbe<VnodeProtocol.Command> vnodes = kit.createTestProbe();
   private final TestProbe<Admission.Command> admission = kit.createTestProbe();
 
-  private final AtomicBoolean isClockUncertain = new AtomicBoolean();
+  private final AtomicReference<Removal> removal = new AtomicReference<>(Removal.USUAL);
 
   @BeforeEach
   void start() {
@@ -54,7 +55,7 @@ class ScanRunnerTest {
             () -> 1,
             new NodeStats(0, Duration.ofDays(1)));
     var settings = new ExpirySettings(Duration.ofMillis(1), Duration.ofMillis(MARGIN), SLICE);
-    var plan = new ExpiryPlan(settings, isClockUncertain::get);
+    var plan = new ExpiryPlan(settings, removal::get);
     var scanner =
         WorkerActor.create(
             new WorkerActor.Dependencies(node, vnodes.getRef(), admission.getRef()),
@@ -69,6 +70,14 @@ class ScanRunnerTest {
   }
 
   @Test
+  void shortensMarginBeforeTimeStepsBack() {
+    int partition = scan(true).partition();
+    removal.set(Removal.URGENT);
+    grant();
+    assertThat(expire(partition, 1, false).beforeMillis()).isEqualTo(NOW - 3_000);
+  }
+
+  @Test
   void scansPartitionsInTurnWithoutSlicesWhenNothingHasExpired() {
     int first = scan(false).partition();
     for (int i = 1; i < 4; i++) assertThat(scan(false).partition()).isEqualTo((first + i) % 4);
@@ -78,10 +87,10 @@ class ScanRunnerTest {
   @Test
   void expiresNothingWhileClockIsUncertain() {
     int partition = scan(true).partition();
-    isClockUncertain.set(true);
+    removal.set(Removal.PAUSED);
     grant();
     vnodes.expectNoMessage(Duration.ofMillis(150));
-    isClockUncertain.set(false);
+    removal.set(Removal.USUAL);
     assertThat(scan(false).partition()).isNotEqualTo(partition);
   }
 

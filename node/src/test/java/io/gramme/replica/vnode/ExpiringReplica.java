@@ -1,5 +1,6 @@
 package io.gramme.replica.vnode;
 
+import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Identities;
 import io.gramme.core.causality.LocalRecord;
@@ -73,7 +74,10 @@ final class ExpiringReplica {
 
   /** The decision about one copy of a request. It stores nothing. */
   Change decide(WriteIdentity identity, int second, VersionVector seen, DataTypeUpdate update) {
-    var source = new VersionSource(identity, time(second).millis(), 1, writerIds::nextLong);
+    long millis = time(second).millis();
+    var source =
+        new VersionSource(
+            identity, millis, new HybridClock(() -> millis, 60_000), 1, writerIds::nextLong);
     return RULES.createVersion(record, seen, update, POLICY, source);
   }
 

@@ -124,6 +124,17 @@ class ExpiringStateTest {
   }
 
   @Test
+  void rejectsTimeOfFastClientAlsoAtReplicaWithoutRecord() {
+    Change refused = new Change.Refuse(Reason.CONTEXT_OUTDATED);
+    WriteIdentity fast = Identities.at(time(3_600)).repeated();
+    VersionVector future = cat.at(3_600, adding("c", 0)).siblings().context();
+    ann.at(1, adding("a", 1_800));
+    assertThat(ann.decide(fast, 2, VersionVector.EMPTY, adding("b", 0))).isEqualTo(refused);
+    assertThat(ann.decide(Identities.at(time(2)), 2, future, adding("b", 9))).isEqualTo(refused);
+    assertThat(bob.decide(fast, 2, VersionVector.EMPTY, adding("b", 9))).isEqualTo(refused);
+  }
+
+  @Test
   void rejectsRepeatWhoseFirstCopyMayHaveExpired() {
     WriteIdentity repeat = Identities.at(time(1)).repeated();
     assertThat(ann.at(9, adding("c", 9)).decide(repeat, 9, VersionVector.EMPTY, adding("a", 2)))

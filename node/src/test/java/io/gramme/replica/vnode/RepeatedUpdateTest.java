@@ -171,6 +171,20 @@ class RepeatedUpdateTest {
   }
 
   @Test
+  void refusesResentSaveWithIncrementWhenItsMarkMayBeDropped() {
+    Field visits = Field.parse(Blob.utf8("visits_counter")).orElseThrow();
+    var update =
+        new Operation.UpdateMap(
+            new TreeMap<>(Map.of(visits, new Operation.Increment(2))),
+            new TreeSet<>(List.of(SEEN)));
+    Payload save = OperationFormat.encode(DataType.MAP, update);
+    WriteIdentity resent = first.correctedTo(first.time());
+    running.run(resent, save);
+    for (int i = 0; i < 200; i++) running.run(request(), save);
+    assertThat(running.run(resent, save)).isEqualTo(new Change.Refuse(Reason.REPEAT_TOO_LATE));
+  }
+
+  @Test
   void appliesRepeatAfterManyAdds() {
     for (int i = 0; i < 200; i++) running.run(request(), add("y"));
     running.run(first.repeated(), add("x"));

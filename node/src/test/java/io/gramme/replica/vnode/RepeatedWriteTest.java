@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Reconciliation;
+import io.gramme.core.causality.RenewedVersion;
+import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.VersionVector;
 import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.model.Expiry;
@@ -238,6 +240,18 @@ class RepeatedWriteTest {
     overwrite(33, this::request);
     running.run(late.repeated(), OLD);
     assertThat(afterExchange()).containsExactlyInAnyOrder(OLD, NEW);
+  }
+
+  @Test
+  void keepsRenewalWhenCopyRunsLate() {
+    begin(Reconciliation.LAST_WRITE_WINS);
+    Value session = OLD.expiring(new Expiry.At(nowMillis + 60_000));
+    running.run(first.repeated(), session);
+    var original = running.siblings().versions().get(0);
+    var renewed = Siblings.of(RenewedVersion.of(original, nowMillis + 900_000).orElseThrow());
+    running.receive(renewed);
+    running.run(first.repeated(), session);
+    assertThat(running.siblings()).isEqualTo(renewed);
   }
 
   @Test

@@ -20,7 +20,7 @@ public final class TestNodes {
       NodeId id, LongSupplier wallMillis, long clockToleranceMillis, NodeStats stats) {
     return new ThisNode(
         id,
-        new HybridClock(wallMillis, 10_000),
+        new HybridClock(wallMillis::getAsLong, 10_000),
         wallMillis,
         clockToleranceMillis,
         new Random(id.hashCode())::nextLong,

@@ -1,6 +1,7 @@
 package io.gramme.request.consensus;
 
 import io.gramme.core.causality.HybridClock;
+import io.gramme.core.causality.NodeTime;
 import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.request.coordination.ReplicaSet;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /**
  * The ports of a node whose ring does not change.
@@ -20,7 +20,7 @@ public record TestConsensusHost(
     List<NodeId> primaries,
     Consumer<Coordinators.Run> coordinators,
     Consumer<ConsensusProtocol.Message> peers,
-    LongSupplier time)
+    NodeTime time)
     implements ConsensusHost {
 
   @Override

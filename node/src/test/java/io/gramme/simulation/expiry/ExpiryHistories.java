@@ -19,6 +19,8 @@ public final class ExpiryHistories implements Histories {
           Map.of(
               PlantedFault.EXPIRED_STATE_BECOMES_TOMBSTONE,
               "an expiring map loses .*, which the unexpired .* held",
+              PlantedFault.SERVE_WITH_DISPUTED_TIME,
+              "an expiring map loses .*, which the unexpired .* held",
               PlantedFault.UPDATE_REVIVES_EXPIRED_STATE,
               "an expiring map shows .* after a moment that no lifetime covers",
               PlantedFault.EXPIRY_DROPS_A_DELETE,

@@ -29,6 +29,9 @@ final class MapHistory {
 
   private static final long ENDLESS = Long.MAX_VALUE;
 
+  /** A clock that is further ahead is wrong, and excuses no loss. */
+  private static final long MAX_LEAD_MILLIS = 20_000;
+
   /**
    * One copy of an update that a replica has applied.
    *
@@ -61,7 +64,8 @@ final class MapHistory {
   }
 
   void judgedAt(long millis) {
-    horizonMillis = Math.max(horizonMillis, millis);
+    boolean isWrong = millis > world.trueMillis() + MAX_LEAD_MILLIS;
+    horizonMillis = Math.max(horizonMillis, isWrong ? world.trueMillis() : millis);
   }
 
   /**

@@ -143,7 +143,9 @@ final class Recorder implements Observer {
     if (history.requests().isApplied(request)) world.count(ValueEvent.REPEATED_VERSIONS, 1);
     if (item.type().isPresent())
       cluster.count(item, 1, ValueEvent.DATA_TYPE_UPDATES, ValueEvent.UPDATES_DURING_MOVES);
-    history.created(request, version, before.siblings().asOf(at.wallMillis()));
+    boolean isDisputed = at.process().orElseThrow().node.clock().time().isDisputed();
+    history.created(
+        request, version, isDisputed ? before.siblings() : before.siblings().asOf(at.wallMillis()));
   }
 
   private void onMerged(Machine at, Item item, String what, LocalRecord after) {

@@ -57,6 +57,7 @@ public final class RunningRequests<A> {
 
   private final CoordinationSettings settings;
   private final Clocks clocks;
+  private final ClockGuard clockGuard;
   private final RequestActors<A> actors;
   private final NodeStats stats;
   private final RequestLimiter limiter;
@@ -83,6 +84,7 @@ public final class RunningRequests<A> {
     this.clocks = clocks;
     this.actors = actors;
     this.stats = stats;
+    clockGuard = new ClockGuard(clocks.identities().clock().time());
     requestsLimit = limits.requestsInFlightLimit();
     limiter = new RequestLimiter(requestsLimit, limits.bytesInFlightLimit());
     budget = new PeerByteBudget(settings.bytesToPeersLimit(), clocks.wallMillis());
@@ -97,6 +99,7 @@ public final class RunningRequests<A> {
       read.callback().accept(new ReadOutcome.Refused(overloaded()));
       return;
     }
+    Consumer<ReadOutcome> callback = clockGuard.guarding(read.callback());
     ReadPlan plan = withAgeOfToken(read.plan()).within(router.reach().reachable());
     var request =
         new AdmittedRequest(
@@ -109,7 +112,7 @@ public final class RunningRequests<A> {
     begin(
         request,
         adaptiveTimeout.begin(),
-        host -> new ReadCoordinator(host, request, plan, read.callback()));
+        host -> new ReadCoordinator(host, request, plan, callback));
   }
 
   private ReadPlan withAgeOfToken(ReadPlan plan) {
@@ -118,7 +121,10 @@ public final class RunningRequests<A> {
   }
 
   public void onWrite(Coordinators.Write write) {
-    Optional<Refusal> wrongTime = clocks.identities().refusal(write.plan());
+    Optional<Refusal> wrongTime =
+        clockGuard.rejects(write.plan().payload())
+            ? Optional.of(ClockGuard.DISPUTED)
+            : clocks.identities().refusal(write.plan());
     if (wrongTime.isPresent()) {
       write.callback().accept(new WriteOutcome.Refused(wrongTime.get()));
       return;
@@ -152,6 +158,11 @@ public final class RunningRequests<A> {
   public void onForwardedWrite(ForwardedWrite write) {
     NodeId self = settings.self();
     Transport transport = router.transport();
+    if (clockGuard.rejects(write.plan().payload())) {
+      var refused = new WriteOutcome.Refused(ClockGuard.DISPUTED);
+      transport.answer(write, new WriteAnswered(write.request(), self, refused));
+      return;
+    }
     boolean isFromEarlierVersion = write.plan().identity().isNone();
     admit(
         isFromEarlierVersion ? clocks.identities().identify(write.plan()) : write.plan(),
