@@ -13,6 +13,7 @@ import io.gramme.http.parser.HeadLimits;
 import io.gramme.http.route.HostNames;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
 
@@ -81,6 +82,15 @@ public record HttpSettings(
         listener.maxDroppedBytes(),
         limits,
         listener);
+  }
+
+  /** The warning if a write can arrive after the tombstone of a later delete is reaped. */
+  public Optional<String> reapingWarning(Duration reapDelay) {
+    if (reapDelay.compareTo(limits.maxTimeout()) > 0) return Optional.empty();
+    return Optional.of(
+        ("gramme.tombstones.reap-delay (%d s) does not exceed gramme.http.max-timeout (%d s), so a"
+                + " slow write can bring a deleted key back. Raise reap-delay on all members")
+            .formatted(reapDelay.toSeconds(), limits.maxTimeout().toSeconds()));
   }
 
   private static Limits limits(ConfigReader http) {

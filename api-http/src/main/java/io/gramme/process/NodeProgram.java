@@ -181,6 +181,7 @@ public final class NodeProgram {
       Exposure.of(settings, http, PbSettings.from(config), RedisSettings.from(config))
           .warning()
           .ifPresent(warnings::add);
+    http.reapingWarning(settings.repair().tombstones().reapDelay()).ifPresent(warnings::add);
     warnings.forEach(LOG::warn);
     // The certificates have logged it.
     certificates.flatMap(Certificates::fault).ifPresent(warnings::add);

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
+import io.gramme.config.Configuration;
 import io.gramme.config.SettingRefusedException;
 import io.gramme.core.model.Host;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +17,14 @@ class HttpSettingsTest {
   private static HttpSettings with(String settings) {
     return HttpSettings.from(
         ConfigFactory.parseString(settings).withFallback(ConfigFactory.load()).resolve());
+  }
+
+  @Test
+  void warnsWhenARequestCanOutlastTheReapDelay() {
+    Duration delay = Configuration.load().getDuration("gramme.tombstones.reap-delay");
+    assertThat(with("").reapingWarning(delay)).isEmpty();
+    assertThat(with("gramme.http.max-timeout = 130s").reapingWarning(delay).orElseThrow())
+        .contains("reap-delay (130 s)", "max-timeout (130 s)");
   }
 
   @Test
