@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param partitionBytes the sizes of its moving partitions, by their numbers
  * @param missingVotes empty while the member has no consistent type
  * @param damageMillis the time at which it last found damaged or lost data
+ * @param lostDataMillis the time at which it last returned with an empty or older disk
  * @param certificateFault the reason why others reject its certificate; empty if there is none
  * @param failures empty if no request failed in the last minute
  * @param writeFault empty while its disk stores records
@@ -44,6 +45,7 @@ public record MemberReport(
     Optional<MissingVotes> missingVotes,
     List<RaisedBucket> raisedBuckets,
     long damageMillis,
+    @JsonInclude(Include.NON_DEFAULT) long lostDataMillis,
     long damagedTableSinceMillis,
     String certificateFault,
     Installation installation,
@@ -74,6 +76,7 @@ public record MemberReport(
           new UnverifiedPartitions(0, List.of(), 0),
           Optional.empty(),
           List.of(),
+          0,
           0,
           0,
           "",
@@ -114,6 +117,7 @@ public record MemberReport(
         missingVotes,
         raisedBuckets,
         damageMillis,
+        lostDataMillis,
         damagedTableSinceMillis,
         certificateFault,
         installation,

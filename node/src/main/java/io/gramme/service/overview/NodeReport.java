@@ -73,6 +73,7 @@ public final class NodeReport {
   private volatile Optional<DiskSpace> space = Optional.empty();
   private volatile Optional<MemberReport> last = Optional.empty();
   private volatile long damageMillis;
+  private volatile long lostDataMillis;
   private long damageCount;
 
   /**
@@ -225,6 +226,7 @@ public final class NodeReport {
         view.withoutVote().map(this::missingVotes),
         BucketQuorums.raisedBuckets(view.antiEntropy().raised()),
         damageMillis,
+        lostDataMillis,
         conditions.since(DAMAGED_TABLE),
         view.tls().flatMap(NodeTls::fault).orElse(""),
         sources.installation(),

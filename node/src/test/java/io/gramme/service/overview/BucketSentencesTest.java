@@ -176,6 +176,15 @@ class BucketSentencesTest {
   }
 
   @Test
+  void reportsLostDiskOnlyWhenKeysHaveOneReplica() {
+    three.reporting("bob", "lost_data_millis", 1);
+    assertThat(three.document().problems()).isEmpty();
+    three.with(bucket("cache"), Map.of("n_val", 1));
+    assertThat(three.problem("keys_lost").severity()).isEqualTo(Severity.WARNING);
+    assertThat(three.problem("keys_lost").effect()).contains("bucket cache (n_val 1)");
+  }
+
+  @Test
   void damageStaysWarningWhenKeysHaveOneReplica() {
     three.with(bucket("cache"), Map.of("n_val", 1)).reporting("bob", "damage_millis", 1);
     assertThat(three.problem("data_damaged").severity()).isEqualTo(Severity.WARNING);

@@ -121,7 +121,7 @@ class ConsistentRisksTest {
   }
 
   @Test
-  void onlyWarnsWhenAMinorityIsLost() {
+  void acceptsTheLossOfAMinority() {
     Plan plan = plan(NAMES, List.of(ANN, BOB), new Change.ForceRemove(CAT));
 
     assertThat(plan.refusals()).isEmpty();
