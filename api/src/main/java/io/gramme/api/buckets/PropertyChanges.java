@@ -363,6 +363,13 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
           new NotStored(
               Reason.TOO_LARGE,
               "all buckets together have too many properties; reset those of some buckets first");
+      case TOO_MANY_REMOVALS ->
+          new NotStored(
+              Reason.CONFLICT,
+              "after "
+                  + StoredIndexes.MAX_REMOVED
+                  + " removed indexes, a further removal needs all members; nothing was changed."
+                  + " Repeat it when all are reachable");
       case NOT_ENCODABLE ->
           new NotStored(Reason.NOT_ENCODABLE, "the node cannot store these properties");
       case DISK_FULL ->

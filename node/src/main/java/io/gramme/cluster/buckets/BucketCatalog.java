@@ -163,7 +163,7 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
         value -> !IneffectiveProperty.EMPTY.equals(value));
   }
 
-  private StoredIndexes indexesAt(Scope scope) {
+  StoredIndexes indexesAt(Scope scope) {
     return new StoredIndexes(valuesAt(scope));
   }
 

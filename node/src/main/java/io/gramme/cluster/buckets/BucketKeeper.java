@@ -69,6 +69,9 @@ public final class BucketKeeper
   /** The change would exceed the limits of the catalog. */
   public record CatalogFull() implements Outcome {}
 
+  /** The change would displace the removal of an index that an unreachable member may lack. */
+  public record TooManyRemovals() implements Outcome {}
+
   /** The bucket type to create exists. */
   public record TypeExists() implements Outcome {}
 
@@ -79,7 +82,7 @@ public final class BucketKeeper
   private final HybridClock clock;
   private final Consumer<BucketCatalog> stored;
 
-  private BucketKeeper(Dependencies dependencies) {
+  BucketKeeper(Dependencies dependencies) {
     this.self = dependencies.self().value();
     this.clock = dependencies.clock();
     this.stored = dependencies.stored();
@@ -139,8 +142,12 @@ public final class BucketKeeper
       return catalog.ofType(scope.type()).isPresent()
           ? new Reject<>(new TypeExists())
           : decide(catalog, scope, catalog.changed(scope, create.values(), now, self));
-    if (command instanceof Change change)
-      return decide(catalog, scope, catalog.changed(scope, change.change(), now, self));
+    if (command instanceof Change change) {
+      Entry changed = catalog.changed(scope, change.change(), now, self);
+      return !status.reachesAll() && catalog.indexesAt(scope).losesRemovalIn(changed.values())
+          ? new Reject<>(new TooManyRemovals())
+          : decide(catalog, scope, changed);
+    }
     return decide(catalog, scope, catalog.reset(scope, now, self));
   }
 

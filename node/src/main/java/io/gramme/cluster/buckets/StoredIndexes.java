@@ -29,9 +29,10 @@ public record StoredIndexes(Map<String, Object> values) {
   static final StoredIndexes NONE = new StoredIndexes(Map.of());
 
   /**
-   * A node that misses more removals from one entry can bring back the earliest of these indexes.
+   * The removals that an entry keeps. A further one needs all members, because one that has missed
+   * the earliest would bring its index back.
    */
-  static final int MAX_REMOVED = 100;
+  public static final int MAX_REMOVED = 100;
 
   private static final String PREFIX = "gramme_index ";
 
@@ -99,6 +100,11 @@ public record StoredIndexes(Map<String, Object> values) {
                 .thenComparing(name -> name))
         .skip(MAX_REMOVED)
         .toList();
+  }
+
+  /** Whether the values after a change lack a removal, because it was {@link #surplus}. */
+  boolean losesRemovalIn(Map<String, Object> changed) {
+    return values.keySet().stream().anyMatch(name -> isSingle(name) && !changed.containsKey(name));
   }
 
   private Map<String, String> lowerLayers(StoredIndexes type) {

@@ -306,7 +306,8 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
         rules.decide(
             catalog,
             change,
-            new CatalogRules.Status(completeness.hasRing(), completeness.isComplete(), peers));
+            new CatalogRules.Status(
+                completeness.hasRing(), completeness.isComplete(), peers, catchUp.reachesAll()));
     if (decision instanceof CatalogRules.Write<E> write) return write(write.entry(), client);
     if (decision instanceof CatalogRules.Resend<E> resend)
       sendToPeers(List.of(resend.entry()), client);

@@ -20,8 +20,9 @@ public interface CatalogRules<C extends CatalogKeeper.Change, S extends Catalog<
    * What a keeper knows about its node.
    *
    * @param isComplete whether the catalog holds all entries of the ring
+   * @param reachesAll whether all other members are reachable
    */
-  record Status(boolean hasRing, boolean isComplete, Peers peers) {}
+  record Status(boolean hasRing, boolean isComplete, Peers peers, boolean reachesAll) {}
 
   /** The response to a change. */
   sealed interface Decision<E> {}

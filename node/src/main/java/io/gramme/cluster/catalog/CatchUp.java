@@ -47,6 +47,10 @@ final class CatchUp {
     return sameSide.isPresent();
   }
 
+  boolean reachesAll() {
+    return reachable.containsAll(others);
+  }
+
   private boolean hasMajority() {
     return 2 * (1 + others.stream().filter(reachable::contains).count()) > 1 + others.size();
   }

@@ -24,6 +24,8 @@ public interface Buckets {
     EXISTS,
     /** The properties of all buckets would exceed their limit. Nothing was changed. */
     TOO_MANY,
+    /** The removal of a further index needs all members. Nothing was changed. */
+    TOO_MANY_REMOVALS,
     /** The journal cannot encode the change. Nothing was changed. */
     NOT_ENCODABLE,
     /** The journal could not write the change. */

@@ -191,6 +191,7 @@ public final class GossipedBuckets implements Buckets {
               if (failure != null || outcome instanceof BucketKeeper.DeadlinePassed)
                 return Changed.TIMED_OUT;
               if (outcome instanceof BucketKeeper.TypeExists) return Changed.EXISTS;
+              if (outcome instanceof BucketKeeper.TooManyRemovals) return Changed.TOO_MANY_REMOVALS;
               if (outcome instanceof CatalogKeeper.NotStored notStored) return changed(notStored);
               // Gossip brings the change to peers that have not confirmed it.
               return outcome instanceof BucketKeeper.CatalogFull ? Changed.TOO_MANY : Changed.DONE;

@@ -120,7 +120,7 @@ public enum MarkedFeature {
       case TOO_MANY ->
           new Obstacle(need + "all buckets together have too many properties", Kind.OPERATOR);
       case DISK_FULL -> new Obstacle(need + "the disk of this node is full", Kind.RETRY);
-      case DONE, NOT_ENCODABLE, WRITE_FAILED, TIMED_OUT ->
+      case DONE, TOO_MANY_REMOVALS, NOT_ENCODABLE, WRITE_FAILED, TIMED_OUT ->
           new Obstacle(need + "this node has not stored it", Kind.RETRY);
     };
   }

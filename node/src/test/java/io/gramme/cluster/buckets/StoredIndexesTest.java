@@ -3,14 +3,21 @@ package io.gramme.cluster.buckets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.cluster.catalog.CatalogKeeper;
+import io.gramme.cluster.catalog.CatalogRules;
+import io.gramme.cluster.liveness.Peers;
+import io.gramme.cluster.ringstate.Nodes;
+import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.model.Bucket;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 import org.junit.jupiter.api.Test;
 
 class StoredIndexesTest {
@@ -83,6 +90,42 @@ class StoredIndexesTest {
     }
     assertThat(peer).isEqualTo(own);
     assertThat(own.entries().get(BUCKET).values()).hasSize(StoredIndexes.MAX_REMOVED + 1);
+  }
+
+  @Test
+  void noRemovedIndexReturnsWithAMemberThatWasAway() {
+    BucketCatalog away = declare(BucketCatalog.EMPTY, BUCKET, "first_bin");
+    BucketCatalog own = away;
+    for (int i = 0; i < StoredIndexes.MAX_REMOVED; i++) own = request(own, false, i + "_bin");
+    own = request(own, false);
+    assertThat(names(merge(own, away))).containsExactly("99_bin");
+    assertThat(names(request(own, false, "99_bin", "more_bin"))).hasSize(2);
+    assertThat(names(request(own, true))).isEmpty();
+  }
+
+  /** The catalog after the keeper has accepted or rejected these declarations. */
+  private BucketCatalog request(BucketCatalog catalog, boolean reachesAll, String... all) {
+    var keeper =
+        new BucketKeeper(
+            new BucketKeeper.Dependencies(
+                Nodes.ANN,
+                new HybridClock(() -> ++millis, 0),
+                () -> false,
+                true,
+                behind -> {},
+                stored -> {},
+                published -> {}));
+    var change =
+        new BucketKeeper.Change(
+            BUCKET,
+            StoredIndexes.change(
+                catalog.of(PEOPLE).orElseThrow().indexes(), FieldIndexes.of(fields(all))),
+            Nodes.LATER,
+            TestInbox.<CatalogKeeper.Outcome>create().getRef());
+    var status = new CatalogRules.Status(true, true, Peers.NONE, reachesAll);
+    return keeper.decide(catalog, change, status) instanceof CatalogRules.Write<PlacedEntry> write
+        ? catalog.with(List.of(write.entry()))
+        : catalog;
   }
 
   private BucketCatalog declare(BucketCatalog catalog, Scope scope, String... all) {
