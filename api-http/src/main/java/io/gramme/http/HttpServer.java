@@ -10,6 +10,7 @@ import io.gramme.http.connection.Binding;
 import io.gramme.http.connection.Listener;
 import io.gramme.http.route.CurrentResources;
 import io.gramme.http.route.HostNames;
+import io.gramme.http.route.RecipientCheck;
 import io.gramme.http.route.Resources;
 import io.gramme.http.route.Router;
 import io.gramme.http.route.Services;
@@ -59,7 +60,9 @@ public record HttpServer(
             limits ->
                 Resources.of(
                     services, counts, operators.port(), settings.hasPage(), limits, memory));
-    Router forClients = new Router(resources, audit, names(settings.host()), !operators.isOpen());
+    var recipient = new RecipientCheck(admin::ringIdentity, admin.self().identity().directory());
+    Router forClients =
+        new Router(resources, audit, names(settings.host()), recipient, !operators.isOpen());
     ResponseWriter responses =
         new ResponseWriter(
             new RingHeader(admin::ringEpoch),
@@ -72,7 +75,7 @@ public record HttpServer(
     handler.reportTo(admin.failedRequests());
     CompletionStage<Binding> clients = bind(settings.host(), settings.port(), handler);
     if (!operators.isOpen()) return clients;
-    Router forOperators = new Router(resources, audit, names(operators.host()), true);
+    Router forOperators = new Router(resources, audit, names(operators.host()), recipient, true);
     return clients.thenCompose(
         binding ->
             bind(operators.host(), operators.port(), handler.with(forOperators))

@@ -63,6 +63,17 @@ class OperatorPortTest {
   }
 
   @Test
+  void sendsNoCommandToOperatorPortOfAnotherNode() throws Exception {
+    int port = WholeNode.freePort();
+    String settings = "gramme.operators { port = " + port + ", host = \"127.0.0.%d\" }";
+    nodes.add(WholeNode.withoutRing(directory.resolve("named"), settings.formatted(2)));
+    nodes.add(WholeNode.withoutRing(directory.resolve("other"), settings.formatted(1)));
+
+    assertThat(execute(nodes.get(0).address(), "reload")).isEqualTo(3);
+    assertThat(printed.toString()).contains(port + " leads to another node");
+  }
+
+  @Test
   void aRingIsMadeAndGrows() throws Exception {
     String ann = started("ann");
     String bob = started("bob");

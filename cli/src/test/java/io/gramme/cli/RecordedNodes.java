@@ -42,6 +42,13 @@ public final class RecordedNodes implements NodeClient {
         "[{\"id\":\"n1\",\"http\":\"h1:8098\"},{\"id\":\"n2\",\"http\":\"h2:1\"}]");
   }
 
+  /** Lets these nodes describe themselves as members of one Pekko cluster. */
+  public RecordedNodes connect(String... addresses) {
+    for (String each : addresses)
+      respond("GET " + each + "/internal/self", 200, "{\"cluster_id\":\"" + addresses[0] + "\"}");
+    return this;
+  }
+
   /** Returns the requests as {@code METHOD host:port/path body}. */
   public List<String> requests() {
     return requests;

@@ -39,7 +39,7 @@ public final class GrammeClient implements AutoCloseable {
     this.transport = new HttpTransport(settings, threads, deadlines);
     this.runner = new OperationRunner(inFlight, timeouts.operation(), threads, deadlines);
     this.ring = new RingRefresher(settings, transport, threads, counters);
-    this.requests = new RequestExecutor(settings, transport, threads, ring, counters);
+    this.requests = new RequestExecutor(settings, ring.transport(), threads, ring, counters);
   }
 
   /** A client with the defaults of {@link ClientSettings#of}. Does not wait for a connection. */

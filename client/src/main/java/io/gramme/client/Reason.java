@@ -19,6 +19,7 @@ enum Reason {
   NOT_READY,
   TOKEN_UNSATISFIED,
   NOT_REPEATED,
+  WRONG_RECIPIENT,
   OTHER;
 
   static final String HEADER = "x-gramme-reason";

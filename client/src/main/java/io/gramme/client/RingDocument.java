@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -23,7 +24,14 @@ final class RingDocument {
   private static final JsonFactory JSON = new JsonFactory();
 
   /** A member in the JSON of the ring. The address is empty if it is unknown. */
-  private record Member(String id, String zone, String http) {}
+  private record Member(String id, String zone, String http, String recipient) {
+    Optional<Endpoint> endpoint(boolean isHttps) {
+      return Optional.of(http)
+          .filter(Endpoint::isValid)
+          .map(Endpoint::new)
+          .map(each -> isHttps ? each.overHttps() : each);
+    }
+  }
 
   private boolean isEmpty = true;
   private long epoch;
@@ -116,7 +124,8 @@ final class RingDocument {
     return new Member(
         fields.getOrDefault("id", ""),
         fields.getOrDefault("zone", ""),
-        fields.getOrDefault("http", ""));
+        fields.getOrDefault("http", ""),
+        fields.getOrDefault("recipient", ""));
   }
 
   private RingView view(boolean isHttps) {
@@ -133,7 +142,10 @@ final class RingDocument {
     List<List<Endpoint>> addresses = new ArrayList<>(count);
     for (List<String> ids : lists)
       addresses.add(known.computeIfAbsent(ids, list -> addresses(list, members, isHttps)));
-    return new RingView(epoch, replicas, addresses);
+    Map<Endpoint, String> recipients = new HashMap<>();
+    for (Member each : nodes)
+      each.endpoint(isHttps).ifPresent(address -> recipients.put(address, each.recipient()));
+    return new RingView(epoch, replicas, addresses, recipients);
   }
 
   /**
@@ -167,10 +179,7 @@ final class RingDocument {
       List<String> ids, Map<String, Member> members, boolean isHttps) {
     return ids.stream()
         .filter(members::containsKey)
-        .map(id -> members.get(id).http())
-        .filter(Endpoint::isValid)
-        .map(Endpoint::new)
-        .map(each -> isHttps ? each.overHttps() : each)
+        .flatMap(id -> members.get(id).endpoint(isHttps).stream())
         .toList();
   }
 }

@@ -36,6 +36,7 @@ final class RingRefresher {
 
   private final ClientSettings settings;
   private final Transport transport;
+  private final RingBoundary boundary;
   private final ClientThreads threads;
   private final ClientStats.Counters counters;
   private final AtomicLong lastCaused = new AtomicLong(System.nanoTime() - MIN_PAUSE.toNanos());
@@ -53,6 +54,7 @@ final class RingRefresher {
       ClientStats.Counters counters) {
     this.settings = settings;
     this.transport = transport;
+    this.boundary = new RingBoundary(settings, transport, () -> refreshSoon(List.of()));
     this.threads = threads;
     this.counters = counters;
   }
@@ -60,6 +62,11 @@ final class RingRefresher {
   /** The latest known ring. */
   RingView view() {
     return view;
+  }
+
+  /** Sends requests only to nodes of this ring. */
+  Transport transport() {
+    return boundary;
   }
 
   /** Starts the periodic reads. */
@@ -74,10 +81,14 @@ final class RingRefresher {
   void onEpoch(Endpoint node, String epoch) {
     if (epoch.equals(knownEpoch)) return;
     if (!epoch.matches("[0-9]{1,18}") || Long.parseLong(epoch) <= view.epoch()) return;
+    refreshSoon(List.of(node));
+  }
+
+  private void refreshSoon(List<Endpoint> first) {
     long last = lastCaused.get();
     long now = System.nanoTime();
     if (now - last < MIN_PAUSE.toNanos() || !lastCaused.compareAndSet(last, now)) return;
-    refresh(List.of(node));
+    refresh(first);
   }
 
   /**
@@ -115,21 +126,39 @@ final class RingRefresher {
     return new ArrayList<>(all).subList(0, Math.min(MAX_CANDIDATES, all.size()));
   }
 
-  /** Asks the nodes in turn until one returns a ring. */
+  /**
+   * Asks the nodes in turn until one returns the ring. If none does, the client accepts another
+   * identity in two cases: all seeds lead to it, or it has the disk of a known member.
+   */
   private RingView read(List<Endpoint> nodes) {
+    List<Endpoint> foreign = new ArrayList<>();
     for (Endpoint node : nodes) {
-      counters.ringReads.increment();
-      try {
-        Deadline deadline = Deadline.in(settings.timeouts().attempt());
-        RingView found = parsed(node, transport.send(node, DOCUMENT, deadline));
-        if (found.isUnknown()) continue;
-        view = found;
-        knownEpoch = Long.toString(found.epoch());
-        break;
-      } catch (IOException | RuntimeException e) {
-        // Try the next node.
-      }
+      RingView found = read(node, boundary, () -> foreign.add(node));
+      if (!found.isUnknown()) return adopt(found);
     }
+    List<Endpoint> seeds = nodes.stream().filter(settings.seeds()::contains).toList();
+    boolean isNamed = foreign.containsAll(seeds);
+    for (Endpoint node : isNamed ? seeds : foreign) {
+      RingView found = read(node, transport, () -> {});
+      if (!found.isUnknown() && (isNamed || RingBoundary.shareDisk(view, found)))
+        return adopt(found);
+    }
+    return view;
+  }
+
+  private RingView read(Endpoint node, Transport through, Runnable onRejection) {
+    counters.ringReads.increment();
+    try {
+      return parsed(node, through.send(node, DOCUMENT, Deadline.in(settings.timeouts().attempt())));
+    } catch (IOException | RuntimeException e) {
+      if (RingBoundary.isRejection(e)) onRejection.run();
+      return RingView.UNKNOWN;
+    }
+  }
+
+  private RingView adopt(RingView found) {
+    view = boundary.accept(found);
+    knownEpoch = Long.toString(found.epoch());
     return view;
   }
 

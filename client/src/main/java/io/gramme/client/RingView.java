@@ -1,6 +1,7 @@
 package io.gramme.client;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * The client's copy of the ring: the preference list of each partition. An outdated copy only costs
@@ -9,15 +10,22 @@ import java.util.List;
  * @param epoch of the ring version; 0 before the first read
  * @param replicas N of the ring; buckets may differ
  * @param preference the HTTP addresses of all members for each partition, the owner first; empty
- *     before the first read
+ *     before the first read, and if the client does not reach these addresses
+ * @param recipients what a request to each address names; an empty text for an earlier version
  */
-record RingView(long epoch, int replicas, List<List<Endpoint>> preference) {
+record RingView(
+    long epoch, int replicas, List<List<Endpoint>> preference, Map<Endpoint, String> recipients) {
 
   /** The value before the first read. */
-  static final RingView UNKNOWN = new RingView(0, 1, List.of());
+  static final RingView UNKNOWN = new RingView(0, 1, List.of(), Map.of());
 
   RingView {
     preference = List.copyOf(preference);
+  }
+
+  /** This ring for a client that only uses its seeds. */
+  RingView withoutRoutes() {
+    return new RingView(epoch, replicas, List.of(), recipients);
   }
 
   /** Whether the ring is still unknown. */

@@ -161,6 +161,85 @@ class ClientDrivenTest {
     }
   }
 
+  @Test
+  void sendsNothingToRestoredCopyOrEarlierVersionAtAddressOfMember() {
+    seed.setRing(ring(1, 1, ann, bob, cat, ann));
+    ann.identity = "ring/restored";
+    bob.identity = "";
+    try (GrammeClient client = client()) {
+      readKeys(client);
+
+      assertThat(ann.asked).isEmpty();
+      assertThat(bob.asked).isEmpty();
+      assertThat(cat.asked).hasSize(20);
+    }
+  }
+
+  @Test
+  void routesToMemberAgainAfterItsDiskIsWiped() {
+    seed.setRing(ring(1, 1, ann));
+    try (GrammeClient client = client()) {
+      readKeys(client);
+      ann.identity = "ring/wiped";
+      ann.asked.clear();
+      seed.setRing(ring(1, 1, ann));
+
+      await()
+          .until(
+              () ->
+                  client.bucket("notes", Codec.text()).get("k").value().isEmpty()
+                      && !ann.asked.isEmpty());
+    }
+  }
+
+  @Test
+  void routesToEarlierVersionsOnlyIfTheyAdvertiseSeed() {
+    ann.identity = "";
+    seed.identity = "";
+    seed.setRing(ring(1, 1, ann));
+    try (GrammeClient client = client()) {
+      readKeys(client);
+      assertThat(ann.asked).isEmpty();
+
+      seed.setRing(ring(1, 1, ann, seed));
+      readKeys(client);
+      assertThat(ann.asked).isNotEmpty();
+    }
+  }
+
+  @Test
+  void usesSeedAtOnceWhenNoAdvertisedAddressIsReachable() {
+    seed.setRing(ring(1, 1, ann, bob));
+    ann.close();
+    bob.close();
+    try (GrammeClient client = client()) {
+      readKeys(client);
+
+      assertThat(client.stats().retries()).isZero();
+    }
+  }
+
+  @Test
+  void acceptsOtherIdentityWithoutSeedOnlyFromKnownDisk() {
+    seed.setRing(ring(1, 1, ann));
+    try (GrammeClient client = client()) {
+      client.refreshRing().join();
+      seed.close();
+      ann.identity = "other/other";
+      ann.setRing(ring(2, 1, ann));
+      assertThat(client.refreshRing().join()).isEqualTo(1);
+
+      ann.identity = "gained/first";
+      ann.setRing(ring(3, 1, ann));
+      assertThat(client.refreshRing().join()).isEqualTo(3);
+    }
+  }
+
+  private static void readKeys(GrammeClient client) {
+    client.refreshRing().join();
+    for (int i = 0; i < 20; i++) client.bucket("notes", Codec.text()).get("k" + i);
+  }
+
   private ClientSettings settings() {
     return ClientSettings.of(seed.address())
         .with(Hedging.OFF)
@@ -179,8 +258,8 @@ class ClientDrivenTest {
     StringBuilder list = new StringBuilder();
     for (FakeNode each : owners) {
       nodes.append(
-          ",{\"id\":\"n%s\",\"zone\":\"\",\"http\":\"%s\"}"
-              .formatted(each.address().replace(':', '-'), each.address()));
+          ",{\"id\":\"n%s\",\"zone\":\"\",\"http\":\"%s\",\"recipient\":\"%s\"}"
+              .formatted(each.address().replace(':', '-'), each.address(), each.identity));
       list.append(",\"n").append(each.address().replace(':', '-')).append('"');
     }
     return "{\"epoch\":%d,\"replicas\":%d,\"nodes\":[%s],\"owners\":[%s]}"

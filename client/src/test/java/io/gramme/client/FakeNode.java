@@ -66,6 +66,11 @@ final class FakeNode implements AutoCloseable {
     }
   }
 
+  private static final String RECIPIENT = "X-Gramme-Recipient";
+
+  /** Its ring and directory; empty for a version that ignores recipients. */
+  volatile String identity = "ring/first";
+
   private final HttpServer server;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   final List<Asked> asked = new CopyOnWriteArrayList<>();
@@ -148,6 +153,16 @@ final class FakeNode implements AutoCloseable {
     try (exchange) {
       String path = exchange.getRequestURI().toString();
       String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+      String recipient = exchange.getRequestHeaders().getFirst(RECIPIENT);
+      boolean checks = recipient != null && !identity.isEmpty();
+      if (checks && !identity.startsWith(recipient)) {
+        send(exchange, Answer.of(421, "").with("X-Gramme-Reason", "wrong_recipient"));
+        return;
+      }
+      if (path.equals("/ping")) {
+        send(exchange, checks ? DONE.with(RECIPIENT, recipient) : DONE);
+        return;
+      }
       if (path.equals("/admin/ring")) {
         ringReads.incrementAndGet();
         send(exchange, Answer.of(200, ring));

@@ -52,7 +52,7 @@ class HttpsTest {
                     .refreshingEvery(Duration.ofHours(1)))) {
       seed.setRing(
           ("{\"epoch\":1,\"replicas\":1,\"owners\":[\"bob\"],"
-                  + "\"nodes\":[{\"id\":\"bob\",\"http\":\"%s\"}]}")
+                  + "\"nodes\":[{\"id\":\"bob\",\"http\":\"%s\",\"recipient\":\"ring/first\"}]}")
               .formatted(bob.address()));
       assertThat(client.refreshRing().join()).isEqualTo(1);
       assertThat(notes(client).get("monday").value()).contains("bread");

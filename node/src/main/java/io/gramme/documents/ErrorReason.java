@@ -38,6 +38,8 @@ public enum ErrorReason {
   /** This attempt has had no effect, but an earlier one may have. */
   NOT_REPEATED,
   INDEX_BUILDING,
+  /** The request names another {@link Recipient}, and has had no effect. */
+  WRONG_RECIPIENT,
   /** Only the status applies. Programs treat a reason of a later version in the same way. */
   OTHER;
 

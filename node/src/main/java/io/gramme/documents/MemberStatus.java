@@ -1,5 +1,7 @@
 package io.gramme.documents;
 
+import java.util.Optional;
+
 /**
  * An element of {@code GET /admin/members}: a member from the view of one node.
  *
@@ -10,6 +12,7 @@ package io.gramme.documents;
  * @param version the version of its program; empty if it is unknown
  * @param remark a sentence for operators; usually empty
  * @param address the address of its actors; empty if it is unknown
+ * @param recipient the text of its {@link Recipient}; earlier versions omit it
  */
 public record MemberStatus(
     String id,
@@ -21,4 +24,32 @@ public record MemberStatus(
     String http,
     String version,
     String remark,
-    String address) {}
+    String address,
+    Optional<String> recipient) {
+
+  /** A node that no ring state describes. */
+  public MemberStatus(
+      String id,
+      int capacity,
+      String zone,
+      int partitions,
+      boolean isSelf,
+      boolean isReachable,
+      String http,
+      String version,
+      String remark,
+      String address) {
+    this(
+        id,
+        capacity,
+        zone,
+        partitions,
+        isSelf,
+        isReachable,
+        http,
+        version,
+        remark,
+        address,
+        Optional.empty());
+  }
+}

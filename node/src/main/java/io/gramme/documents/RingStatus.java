@@ -1,6 +1,7 @@
 package io.gramme.documents;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * {@code GET /admin/ring}: the current ring. A node without a ring returns no fields.
@@ -43,9 +44,16 @@ public record RingStatus(
    * @param capacity in percent of a normal member
    * @param http its address; empty if it is unknown
    * @param ideal the number of partitions that its capacity calls for
+   * @param recipient the text of its {@link Recipient}; earlier versions omit it
    */
   public record Share(
-      String id, int capacity, String zone, String http, int partitions, double ideal) {}
+      String id,
+      int capacity,
+      String zone,
+      String http,
+      int partitions,
+      double ideal,
+      Optional<String> recipient) {}
 
   /**
    * A version of the ring.

@@ -20,6 +20,7 @@ public final class Router {
   private final Supplier<Resources> current;
   private final AuditedRequests audited;
   private final SameOrigin origin;
+  private final RecipientCheck recipient;
   private final boolean servesOperators;
 
   /**
@@ -30,20 +31,24 @@ public final class Router {
       Supplier<Resources> current,
       AuditedRequests audited,
       HostNames hosts,
+      RecipientCheck recipient,
       boolean servesOperators) {
     this.current = current;
     this.audited = audited;
+    this.recipient = recipient;
     this.origin = new SameOrigin(hosts);
     this.servesOperators = servesOperators;
   }
 
   /**
-   * The response to a request that a browser sends for another site; empty for all others.
+   * The response to a request that a browser sends for another site, or that names another
+   * recipient; empty for all others.
    *
    * @param head the request, with or without its body
    */
   public Optional<Response> refusal(Request head) {
-    return origin.refusal(head, head.route().isData());
+    Optional<Response> refusal = origin.refusal(head, head.route().isData());
+    return refusal.isPresent() ? refusal : recipient.refusal(head);
   }
 
   /** The response to a request without a {@link #refusal}. An unknown path results in 404. */

@@ -7,6 +7,7 @@ import io.gramme.core.model.Excerpt;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.documents.NodeSelf;
+import io.gramme.documents.Recipient;
 import io.gramme.http.admin.SecurityCounts;
 import io.gramme.http.exchange.Client;
 import io.gramme.http.exchange.DeferredResponse;
@@ -66,7 +67,10 @@ public final class SystemResource {
 
   /** {@code /ping}: 200 while the node responds. */
   public DeferredResponse ping(Request request) {
-    return DeferredResponse.now(new Response(200, Response.HTML, List.of(), Blob.utf8("OK")));
+    Response ok = new Response(200, Response.HTML, List.of(), Blob.utf8("OK"));
+    // The header shows that the node has checked it. Earlier versions ignore it.
+    return DeferredResponse.now(
+        request.header(Recipient.HEADER).map(named -> ok.with(Recipient.HEADER, named)).orElse(ok));
   }
 
   /**

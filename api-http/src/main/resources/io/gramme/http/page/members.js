@@ -17,12 +17,20 @@ export function colorOf(members) {
 }
 
 /**
- * The address of this page on another member.
+ * The address of this page on another member. It is empty behind a tunnel or a proxy, where the
+ * addresses of the members can lead to another ring.
  *
  * @param {Member} member
+ * @param {Member[]} members
  */
-export function pageOf({ http, operator_port: port }) {
-  return `${location.protocol}//${port ? http.replace(/\d+$/, String(port)) : http}/ui`;
+export function pageOf(member, members) {
+  const isDirect = members.some((each) => hostOf(each) === location.host);
+  return isDirect ? `${location.protocol}//${hostOf(member)}/ui` : '';
+}
+
+/** @param {Member} member */
+function hostOf({ http, operator_port: port }) {
+  return port ? http.replace(/\d+$/, String(port)) : http;
 }
 
 /**
@@ -57,7 +65,7 @@ export function Members({ members, now, chosen, search, update }) {
       <tbody>
         ${found.slice(0, MAX_ROWS).map(
           (member) => html`
-          <${Row} key=${member.id} member=${member} now=${now} color=${color(member.id)} isChosen=${chosen === member.id}
+          <${Row} key=${member.id} member=${member} page=${pageOf(member, members)} now=${now} color=${color(member.id)} isChosen=${chosen === member.id}
                   choose=${() => update({ chosen: chosen === member.id ? '' : member.id })} />`,
         )}
       </tbody>
@@ -88,8 +96,8 @@ function matches({ id, http, zone, state }, search) {
     .every((word) => text.includes(word));
 }
 
-/** @param {{ member: Member, now: number, color: string, isChosen: boolean, choose: () => void }} props */
-function Row({ member, now, color, isChosen, choose }) {
+/** @param {{ member: Member, page: string, now: number, color: string, isChosen: boolean, choose: () => void }} props */
+function Row({ member, page, now, color, isChosen, choose }) {
   /** @template T @param {T | undefined} value @param {(value: T) => string} show */
   const known = (value, show) => (value === undefined ? '–' : show(value));
   const isDown = member.state === 'unreachable';
@@ -102,7 +110,7 @@ function Row({ member, now, color, isChosen, choose }) {
           </svg>
           ${member.id}
         </button>
-        <small>${isDown ? member.http : html`<a href=${pageOf(member)}>${member.http}</a>`}${member.zone && `, ${member.zone}`}</small>
+        <small>${isDown || !page ? member.http : html`<a href=${page}>${member.http}</a>`}${member.zone && `, ${member.zone}`}</small>
         ${member.pb_port !== undefined && html`<small class="port">${protobufPort(member)}</small>`}
       </th>
       <td class=${`state ${member.state.replace(' ', '-')}`}>${member.state}</td>

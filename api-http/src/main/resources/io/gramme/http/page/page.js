@@ -178,7 +178,10 @@ function NoData({ failure }) {
  */
 function OldData({ overview, seconds, failure }) {
   const others = overview.members.filter(
-    (member) => member.id !== overview.asked && member.state !== 'unreachable',
+    (member) =>
+      member.id !== overview.asked &&
+      member.state !== 'unreachable' &&
+      pageOf(member, overview.members),
   );
   const start = overview.members.find((member) => member.id === overview.asked)?.start_command;
   return html`
@@ -195,7 +198,7 @@ function OldData({ overview, seconds, failure }) {
       ${
         others.length > 0 &&
         html`
-        <p>Open this page on another member: ${others.map((member) => html` <a href=${pageOf(member)}>${member.id}</a>`)}</p>`
+        <p>Open this page on another member: ${others.map((member) => html` <a href=${pageOf(member, overview.members)}>${member.id}</a>`)}</p>`
       }
     </div>`;
 }

@@ -7,6 +7,7 @@ import io.gramme.cli.session.Action.Option;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.RingBoundary;
 import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.Program;
 import io.gramme.cli.terminal.ProgressMeter;
@@ -126,8 +127,9 @@ public final class BackupCommand {
     List<Outcome> outcomes = new ArrayList<>();
     boolean isSettled = isSettled();
     if (!isSettled) warn("partitions are in transfer");
+    RingBoundary ring = RingBoundary.of(first, members.tree());
     for (MemberStatus each : Documents.readList(members.tree(), MemberStatus.class)) {
-      MemberBackup member = MemberBackup.of(each, first);
+      MemberBackup member = new MemberBackup(each.id(), first.with(each, ring));
       NodeResponse response = backUp(member);
       outcomes.add(report(new Outcome(member, response)));
     }

@@ -9,7 +9,6 @@ import io.gramme.cli.terminal.ProgressMeter;
 import io.gramme.documents.BackupState;
 import io.gramme.documents.Documents;
 import io.gramme.documents.InvalidDocumentException;
-import io.gramme.documents.MemberStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -33,17 +32,9 @@ record MemberBackup(String id, NodeSession session, Duration stallLimit) {
     this(id, session, STALL_LIMIT);
   }
 
-  /**
-   * @param first the node that has listed the member
-   */
-  static MemberBackup of(MemberStatus member, NodeSession first) {
-    String address = first.briefWith(member).node();
-    return new MemberBackup(member.id(), new NodeSession(first.client(), address));
-  }
-
   /** Reads a document with a short timeout. */
   NodeResponse read(String path) throws NodeUnreachableException {
-    if (session.node().isEmpty()) throw new NodeUnreachableException("its address is unknown");
+
     return session.brief().get(path);
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.RingBoundary;
 import io.gramme.config.ListeningAddress;
 import io.gramme.documents.Documents;
 import io.gramme.documents.MemberStatus;
@@ -36,6 +37,13 @@ record MemberChecks(NodeSession session, LongSupplier clock) {
       "Open the HTTP port and the 16 ports from gramme.artery.base-port on in the firewall.";
 
   /**
+   * Another node.
+   *
+   * @param self the id under which it lists this node; empty for a seed that is no known member
+   */
+  private record Peer(NodeSession session, String self) {}
+
+  /**
    * Checks the first members.
    *
    * @param seeds the addresses in the settings
@@ -43,23 +51,23 @@ record MemberChecks(NodeSession session, LongSupplier clock) {
    * @param free the addresses of this node, if no process uses them
    */
   List<Diagnosis> all(List<String> seeds, boolean isRunning, List<ListeningAddress> free) {
-    Map<String, String> others = new LinkedHashMap<>();
-    seeds.forEach(seed -> others.put(seed, ""));
+    Map<String, Peer> others = new LinkedHashMap<>();
+    seeds.forEach(seed -> others.put(seed, new Peer(new NodeSession(session.client(), seed), "")));
     if (isRunning) others.putAll(members());
     List<Diagnosis> all = new ArrayList<>();
     try (PortListeners listeners = PortListeners.open(free)) {
-      others.entrySet().stream()
+      others.values().stream()
           .limit(MAX_MEMBERS)
-          .forEach(each -> all.addAll(check(each.getKey(), each.getValue(), listeners)));
+          .forEach(each -> all.addAll(check(each, listeners)));
     } catch (IOException e) {
       all.add(new Diagnosis(PORTS, e.toString(), "Repeat the command."));
     }
     return all;
   }
 
-  /** Returns the id of this node by the address of each other member. */
-  private Map<String, String> members() {
-    Map<String, String> others = new LinkedHashMap<>();
+  /** Returns the other members by their addresses. */
+  private Map<String, Peer> members() {
+    Map<String, Peer> others = new LinkedHashMap<>();
     try {
       List<MemberStatus> members = members(session.brief());
       String self =
@@ -68,7 +76,12 @@ record MemberChecks(NodeSession session, LongSupplier clock) {
               .map(MemberStatus::id)
               .findFirst()
               .orElse("");
-      for (MemberStatus each : members) if (!each.isSelf()) others.put(each.http(), self);
+      // The command runs on the host of the node, so it reaches the members as the node does.
+      List<String> own =
+          members.stream().filter(MemberStatus::isSelf).map(MemberStatus::http).toList();
+      RingBoundary ring = RingBoundary.of(session.client(), own).around(Documents.tree(members));
+      for (MemberStatus each : members)
+        if (!each.isSelf()) others.put(each.http(), new Peer(session.with(each, ring), self));
     } catch (NodeUnreachableException e) {
       // The node is starting. The seeds remain.
     }
@@ -76,11 +89,12 @@ record MemberChecks(NodeSession session, LongSupplier clock) {
   }
 
   /**
-   * @param self the id of this node; empty if it does not run
    * @param listeners the open ports of this node; none if it runs
    */
-  private List<Diagnosis> check(String address, String self, PortListeners listeners) {
-    NodeSession other = new NodeSession(session.client(), address).brief();
+  private List<Diagnosis> check(Peer member, PortListeners listeners) {
+    NodeSession other = member.session().brief();
+    String address = other.node();
+    String self = member.self();
     try {
       long before = clock.getAsLong();
       JsonNode response = other.get("/internal/self").tree();
@@ -92,7 +106,8 @@ record MemberChecks(NodeSession session, LongSupplier clock) {
       if (!self.isEmpty())
         for (MemberStatus each : members(other))
           if (each.id().equals(self)) all.add(reachability(address, each));
-      if (!listeners.ports().isEmpty()) connectBack(other, listeners).ifPresent(all::add);
+      if (!listeners.ports().isEmpty())
+        connectBack(member.session(), listeners).ifPresent(all::add);
       return all;
     } catch (NodeUnreachableException e) {
       return List.of(
@@ -106,9 +121,7 @@ record MemberChecks(NodeSession session, LongSupplier clock) {
   /** Returns empty if the member has an earlier version, which cannot check ports. */
   private Optional<Diagnosis> connectBack(NodeSession other, PortListeners listeners)
       throws NodeUnreachableException {
-    NodeResponse response =
-        new NodeSession(session.client(), other.node())
-            .get("/admin/connect-back?" + listeners.query());
+    NodeResponse response = other.get("/admin/connect-back?" + listeners.query());
     if (response.status() == HttpStatus.SC_NOT_FOUND) return Optional.empty();
     Optional<ReachedPorts> ports = Documents.tryRead(response.tree(), ReachedPorts.class);
     if (!response.isDone() || ports.isEmpty())

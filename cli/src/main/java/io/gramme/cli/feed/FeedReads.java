@@ -56,7 +56,7 @@ final class FeedReads {
   }
 
   private ObjectResponse changes(String parameters) {
-    return ring.read(get(bucket.changesPath() + "?encoded=true" + TIMEOUT + parameters));
+    return ring.send(get(bucket.changesPath() + "?encoded=true" + TIMEOUT + parameters));
   }
 
   private FeedPage page(ObjectResponse response) {

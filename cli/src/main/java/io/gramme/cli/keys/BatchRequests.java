@@ -35,7 +35,7 @@ record BatchRequests(FailoverSession ring, ObjectPath bucket, String parameters)
     ObjectNode body = NodeSession.document();
     body.putArray(kind).addAll(sent);
     ObjectResponse response =
-        ring.read(
+        ring.send(
             ObjectRequest.of(
                     "POST",
                     bucket.batchPath()

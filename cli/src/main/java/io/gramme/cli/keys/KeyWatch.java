@@ -34,7 +34,7 @@ record KeyWatch(
     Optional<ObjectResponse> shown = Optional.empty();
     while (!Thread.currentThread().isInterrupted()) {
       long sent = System.nanoTime();
-      ObjectResponse response = ring.read(shown.map(this::waitingAfter).orElse(read));
+      ObjectResponse response = ring.send(shown.map(this::waitingAfter).orElse(read));
       boolean isUnchanged = response.status() == HttpStatus.SC_NOT_MODIFIED;
       if (!isUnchanged && !hasValue(response) && !response.isNotFound())
         return shown.isEmpty()

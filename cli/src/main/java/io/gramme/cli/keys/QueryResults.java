@@ -78,7 +78,7 @@ public final class QueryResults {
             .map(it -> "&continuation=" + ObjectPath.encoded(it, false))
             .orElse("");
     ObjectResponse response =
-        ring.read(
+        ring.send(
             ObjectRequest.of(
                 "GET",
                 path

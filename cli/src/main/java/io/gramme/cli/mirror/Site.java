@@ -11,13 +11,12 @@ import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
+import io.gramme.cli.session.RingBoundary;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.terminal.Console;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * One of the two rings, and the member to which the mirror sends its requests. Not thread-safe, but
@@ -28,20 +27,19 @@ final class Site {
   /** Longer than the wait of a node for a page of a feed. */
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  private final NodeClient client;
   private final List<String> given;
   private final Console console;
-  private List<String> members;
+  private volatile RingBoundary ring;
   private Visit visit;
 
   /**
    * @param given the addresses that the operator has named
    */
   Site(NodeClient client, List<String> given, Console console) {
-    this.client = client.within(TIMEOUT);
+
     this.given = given;
     this.console = console;
-    this.members = given;
+    this.ring = RingBoundary.of(client.within(TIMEOUT), given);
     this.visit = new Visit(given.get(0));
   }
 
@@ -62,20 +60,10 @@ final class Site {
     }
   }
 
-  /**
-   * Adds the addresses of the other members, if the mirror reaches the ring as its members reach
-   * each other. Behind a tunnel or a proxy, their addresses can be those of another ring here.
-   */
+  /** Reads the addresses of the other members. */
   void findMembers() {
-    List<String> advertised =
-        read("/admin/ring", "read its ring")
-            .path("nodes")
-            .valueStream()
-            .map(member -> member.path("http").asText())
-            .filter(address -> address.matches(".+:[0-9]{1,5}"))
-            .toList();
-    if (!Collections.disjoint(given, advertised))
-      members = Stream.concat(given.stream(), advertised.stream()).distinct().toList();
+    JsonNode members = read("/admin/ring", "read its ring").path("nodes");
+    if (!members.isEmpty()) ring = ring.around(members);
   }
 
   /**
@@ -104,7 +92,7 @@ final class Site {
   }
 
   boolean sharesMemberWith(Site other) {
-    return !Collections.disjoint(members, other.members);
+    return ring.sharesMemberWith(other.ring);
   }
 
   /** The addresses that the operator has named. */
@@ -127,7 +115,7 @@ final class Site {
   }
 
   void moveOn() {
-    visit = new Visit(members.get((members.indexOf(visit.node) + 1) % members.size()));
+    visit = new Visit(ring.after(visit.node));
   }
 
   /** The requests to one member. After one without a response, the others fail at once. */
@@ -142,7 +130,7 @@ final class Site {
 
     @Override
     public NodeClient with(ConnectionOptions options) {
-      return client.with(options);
+      return ring.with(options);
     }
 
     @Override
@@ -150,7 +138,7 @@ final class Site {
         throws NodeUnreachableException {
       if (silence.isPresent()) throw silence.get();
       try {
-        return client.exchange(address, request);
+        return ring.exchange(address, request);
       } catch (NodeUnreachableException e) {
         silence = Optional.of(e);
         throw e;

@@ -11,6 +11,7 @@ import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.RingBoundary;
 import io.gramme.cli.session.WatchLoop;
 import io.gramme.documents.Documents;
 import io.gramme.documents.HintStatus;
@@ -121,9 +122,9 @@ public final class OverviewCommands {
     StopVerdict verdict = overview.stopCheck();
     if (acceptsFailures) verdict = verdict.acceptingFailures();
     verdict = withBuilds(verdict, overview);
+    RingBoundary ring = RingBoundary.of(session, response.tree().path("members"));
     for (MemberOverview member : overview.members())
-      if (member.isUpWithoutReport()
-          && !hasNoHints(new NodeSession(session.client(), member.http())))
+      if (member.isUpWithoutReport() && !hasNoHints(new NodeSession(ring, member.http())))
         verdict = verdict.withReason(member.id() + " stores hints, or does not show them.");
     return NodeResponse.of(Documents.tree(verdict)).with("node", overview.asked());
   }

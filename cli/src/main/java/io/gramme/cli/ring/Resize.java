@@ -18,6 +18,7 @@ import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.RingBoundary;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.core.model.Endpoint;
 import io.gramme.documents.Documents;
@@ -36,6 +37,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.hc.core5.http.HttpStatus;
 
 /**
@@ -67,8 +69,8 @@ final class Resize {
   private final ParsedArguments parsed;
   private final List<String> addresses;
 
-  /** The addresses of the unlisted participants that this run has seen, by their ids. */
-  private final Map<String, String> departing = new TreeMap<>();
+  /** The sessions with the unlisted participants that this run has seen, by their ids. */
+  private final Map<String, NodeSession> departing = new TreeMap<>();
 
   /** The times since which these nodes have their staged leave, as {@link System#nanoTime}. */
   private final Map<String, Long> unreadySince = new TreeMap<>();
@@ -207,7 +209,11 @@ final class Resize {
     listedMembers = listedMembers.after(ring, participants.stream().filter(round::lists).toList());
     // A member with another name seems unlisted while it is silent.
     participants.forEach(it -> departing.remove(it.id()));
-    round.unlisted(participants).forEach(it -> departing.put(it.id(), it.http()));
+    List<String> given = Stream.concat(Stream.of(node.node()), addresses.stream()).toList();
+    RingBoundary members =
+        RingBoundary.of(node.client(), given).around(Documents.tree(participants));
+    for (MemberStatus each : round.unlisted(participants))
+      departing.put(each.id(), node.with(each, members));
     if (ring.isSettled() && ring.members().size() != participants.size())
       return new Wait("the ring has changed");
     return round.inRing(
@@ -224,7 +230,7 @@ final class Resize {
       Optional<MemberStatus> participant =
           participants.stream().filter(it -> it.id().equals(id)).findAny();
       if (participant.filter(it -> !it.isReachable()).isPresent()) continue;
-      HintStatus status = read(at(departing.get(id)), "/admin/hints", HintStatus.class);
+      HintStatus status = read(departing.get(id), "/admin/hints", HintStatus.class);
       if (!status.isCounted() || status.hints() > 0) ids.add(id);
       else if (participant.isEmpty()) departing.remove(id);
     }
@@ -283,8 +289,7 @@ final class Resize {
    * late for that, because small transfers end before a load balancer notices.
    */
   private boolean isDrained(Commit leave) throws NodeUnreachableException {
-    StagedList staged =
-        read(at(departing.get(leave.node())), RingCommands.STAGED, StagedList.class);
+    StagedList staged = read(departing.get(leave.node()), RingCommands.STAGED, StagedList.class);
     if (staged.changes().stream().noneMatch(it -> it.text().equals(leave.change()))) {
       unreadySince.remove(leave.node());
       return false;

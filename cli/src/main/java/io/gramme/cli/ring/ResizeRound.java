@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Decides the next step of {@code resize} from the present state alone, so that the command
@@ -54,6 +55,7 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
   private Optional<ResizeStep> conflict() {
     Map<String, String> byId = new HashMap<>();
     Map<String, String> byRing = new LinkedHashMap<>();
+    Map<String, String> byRoot = new LinkedHashMap<>();
     for (ListedNode node : listed) {
       if (node.isSilent()) continue;
       NodeSelf self = node.self().orElseThrow();
@@ -61,11 +63,13 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
       if (other != null)
         return Optional.of(
             new Refuse(other + " and " + node.address() + " are both node " + self.id()));
-      self.ringRoot().ifPresent(root -> byRing.putIfAbsent(root, node.address()));
+      self.ringId().ifPresent(id -> byRing.putIfAbsent(id, node.address()));
+      self.ringRoot().ifPresent(root -> byRoot.putIfAbsent(root, node.address()));
     }
-    return byRing.size() > 1
-        ? Optional.of(new Refuse(String.join(" and ", byRing.values()) + " have different rings"))
-        : Optional.empty();
+    return Stream.of(byRing, byRoot)
+        .filter(rings -> rings.size() > 1)
+        .findFirst()
+        .map(rings -> new Refuse(String.join(" and ", rings.values()) + " have different rings"));
   }
 
   /** A silent node may have the ring and its data. */

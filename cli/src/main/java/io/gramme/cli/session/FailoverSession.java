@@ -3,16 +3,14 @@ package io.gramme.cli.session;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.apache.hc.core5.http.HttpStatus;
 
 /**
- * Sends the reads of a command that runs for a long time. After a 503 or a lost connection, it
- * repeats a read at the next member of the ring. Thread-safe.
+ * Sends requests that are safe to repeat, for a command that runs for a long time. After a 503 or a
+ * lost connection, it retries at the next member of the ring. Thread-safe.
  *
  * <p>Before the first response, it repeats only if the node asks for that, so that a wrong address
  * ends the command at once.
@@ -35,28 +33,32 @@ public final class FailoverSession {
           HttpStatus.SC_MISDIRECTED_REQUEST,
           HttpStatus.SC_UPGRADE_REQUIRED);
 
+  /** A member with a wiped disk rejects the requests for its former directory. */
+  private static final Duration MAX_AGE_OF_MEMBERS = Duration.ofMinutes(1);
+
   private final NodeSession first;
-  private final NodeClient client;
+
   private final boolean isEndless;
-  private List<String> nodes;
+  private volatile RingBoundary ring;
+  private long membersReadNanos;
   private String current;
   private boolean hasResponse;
   private boolean isFailing;
 
   /**
    * @param first the session with the node of the command
-   * @param isEndless whether to repeat a read without a limit
+   * @param isEndless whether to retry a request without a limit
    */
   public FailoverSession(NodeSession first, boolean isEndless) {
     this.first = first;
-    this.client = first.client().within(WAIT.plus(TIMEOUT.multipliedBy(2)));
+    NodeClient client = first.client().within(WAIT.plus(TIMEOUT.multipliedBy(2)));
     this.isEndless = isEndless;
-    this.nodes = List.of(first.node());
+    this.ring = RingBoundary.of(client, List.of(first.node()));
     this.current = first.node();
   }
 
   /** Returns the first response that is no temporary failure, or else the last failure as 503. */
-  public ObjectResponse read(ObjectRequest request) {
+  public ObjectResponse send(ObjectRequest request) {
     for (int attempt = 1; ; attempt++) {
       String node = current();
       ObjectResponse response = exchange(node, request);
@@ -80,7 +82,7 @@ public final class FailoverSession {
 
   private ObjectResponse exchange(String node, ObjectRequest request) {
     try {
-      return client.exchange(node, request);
+      return ring.exchange(node, ring.forRing(request));
     } catch (NodeUnreachableException e) {
       byte[] reason = e.getMessage().getBytes(StandardCharsets.UTF_8);
       return new ObjectResponse(HttpStatus.SC_SERVICE_UNAVAILABLE, Map.of(), reason);
@@ -98,38 +100,30 @@ public final class FailoverSession {
     return current;
   }
 
-  /** Selects the next node, and returns whether the read may be repeated. */
+  /** Selects the next node, and returns whether the request may be repeated. */
   private synchronized boolean movesOn(String failed, ObjectResponse response) {
     if (!hasResponse && response.header("retry-after").isEmpty()) return false;
     if (!isFailing) first.console().errorLine("Waiting for the ring: " + response.text().strip());
     isFailing = true;
-    if (!hasResponse) members(failed).ifPresent(this::continueAt);
-    if (failed.equals(current)) current = nodes.get((nodes.indexOf(failed) + 1) % nodes.size());
+    // A node that is cut off from the start still names the other members.
+    if (!hasResponse) readMembers(failed);
+    if (failed.equals(current)) current = ring.after(failed);
+    hasResponse |= !current.equals(failed);
     return true;
-  }
-
-  /** A node that is cut off from the start still names the other members. */
-  private void continueAt(List<String> members) {
-    nodes = members;
-    hasResponse = members.size() > 1;
   }
 
   private synchronized void onResponse(String node) {
     if (isFailing) first.console().errorLine("Continuing at " + node + ".");
-    if (!hasResponse || isFailing) members(node).ifPresent(members -> nodes = members);
+    boolean isOld = System.nanoTime() - membersReadNanos > MAX_AGE_OF_MEMBERS.toNanos();
+    if (!hasResponse || isFailing || isOld) readMembers(node);
     hasResponse = true;
     isFailing = false;
   }
 
-  /** Returns the node of the command, and then the other members. */
-  private Optional<List<String>> members(String node) {
-    ObjectResponse ring = exchange(node, ObjectRequest.of("GET", "/admin/ring"));
-    if (!ring.isDone()) return Optional.empty();
-    List<String> all = new ArrayList<>(List.of(first.node()));
-    for (JsonNode member : NodeResponse.of(ring).tree().path("nodes")) {
-      String address = member.path("http").asText();
-      if (address.matches(".+:[0-9]{1,5}") && !all.contains(address)) all.add(address);
-    }
-    return Optional.of(all);
+  private void readMembers(String node) {
+    membersReadNanos = System.nanoTime();
+    ObjectResponse response = exchange(node, ObjectRequest.of("GET", "/admin/ring"));
+    JsonNode members = NodeResponse.of(response).tree().path("nodes");
+    if (response.isDone() && !members.isEmpty()) ring = ring.around(members);
   }
 }

@@ -71,14 +71,22 @@ public record HttpNodeClient(
 
   /** Asks a node for the address at which it serves {@code /admin} and {@code /internal}. */
   private String operatorAddress(String node) throws NodeUnreachableException {
-    JsonNode self =
-        NodeResponse.of(send(node, node, ObjectRequest.of("GET", "/internal/self"))).tree();
+    JsonNode self = selfAt(node, node);
     String address =
         Documents.tryRead(self, NodeSelf.class)
             .flatMap(it -> it.operatorAddress(node))
             .orElse(node);
+    // A tunnel or a port mapping for the client port says nothing about this port.
+    if (!address.equals(node) && !RingBoundary.areOfOneRing(self, selfAt(node, address)))
+      throw new NodeUnreachableException(
+          "The node at %s has a port for operators, but %s leads to another node. Name an address of that port with --node"
+              .formatted(node, address));
     operatorAddresses.put(node, address);
     return address;
+  }
+
+  private JsonNode selfAt(String node, String address) throws NodeUnreachableException {
+    return NodeResponse.of(send(node, address, ObjectRequest.of("GET", "/internal/self"))).tree();
   }
 
   /**

@@ -36,12 +36,10 @@ public record NodeSession(NodeClient client, String node, Console console) {
     return new NodeSession(client.within(BRIEF), node, console);
   }
 
-  /** A brief session with a member. */
-  public NodeSession briefWith(MemberStatus member) {
+  /** The session with a member that this node has listed. */
+  public NodeSession with(MemberStatus member, RingBoundary ring) {
     // The node can have another address on this host.
-    if (member.isSelf()) return brief();
-    Duration timeout = member.isReachable() ? BRIEF : UNREACHABLE;
-    return new NodeSession(client.within(timeout), member.http(), console);
+    return member.isSelf() ? this : new NodeSession(ring, member.http(), console);
   }
 
   public NodeResponse get(String path) throws NodeUnreachableException {
@@ -86,6 +84,7 @@ public record NodeSession(NodeClient client, String node, Console console) {
   public NodeResponse sendToAll(String method, String path) throws NodeUnreachableException {
     NodeResponse members = brief().get("/admin/members");
     if (!members.isDone()) return members;
+    RingBoundary ring = RingBoundary.of(this, members.tree());
     ObjectNode all = document();
     var nodes = all.putArray("nodes");
     boolean isComplete = true;
@@ -94,8 +93,9 @@ public record NodeSession(NodeClient client, String node, Console console) {
       ObjectNode entry = nodes.addObject().put("id", member.id());
       try {
         JsonNode body = method.equals("POST") ? document() : MissingNode.getInstance();
-        NodeSession other = briefWith(member);
-        NodeResponse one = other.client().send(other.node(), method, path, body);
+        NodeSession other = with(member, ring);
+        Duration timeout = member.isSelf() || member.isReachable() ? BRIEF : UNREACHABLE;
+        NodeResponse one = other.client().within(timeout).send(other.node(), method, path, body);
         if (one.isDone()) entry.set("answer", one.tree());
         else
           entry.put(

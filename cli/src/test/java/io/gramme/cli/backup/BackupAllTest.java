@@ -25,6 +25,7 @@ class BackupAllTest {
 
   @BeforeEach
   void setMembers() {
+    nodes.connect("h1:1", "h2:1", "h3:1");
     nodes.respond(
         "GET h1:1/admin/members",
         200,
@@ -101,6 +102,17 @@ class BackupAllTest {
     assertThat(run("backup", "--all")).isEqualTo(1);
     assertThat(err.toString()).contains("(n1): the node has restarted", "(n2): another node");
     assertThat(out.toString()).contains("1 of 3 members", "No member reports which partitions");
+  }
+
+  @Test
+  void startsNoBackupInAnotherRingAtAdvertisedAddress() {
+    for (int i = 1; i <= 3; i++) endsWith(i, done("n" + i, false));
+    nodes.connect("h2:1");
+
+    assertThat(run("backup", "--all")).isEqualTo(3);
+
+    assertThat(err.toString()).contains("h2:1 does not confirm");
+    assertThat(nodes.requests()).noneMatch(each -> each.startsWith("POST h2:1"));
   }
 
   @Test

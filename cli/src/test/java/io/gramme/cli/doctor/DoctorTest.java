@@ -155,7 +155,8 @@ class DoctorTest {
     RecordedNodes nodes = new RecordedNodes();
     nodes.respond("GET h2:1/internal/self", 200, "{\"clock_millis\":9000}");
     nodes.respond("GET h3:1/internal/self", 200, "{\"clock_millis\":1000}");
-    String members = "[{'id':'n1','self':%s,'reachable':%s},{'id':'n3','http':'h3:1'}]";
+    String members =
+        "[{'id':'n1','http':'n1:1','self':%s,'reachable':%s},{'id':'n3','http':'h3:1'}]";
     nodes.respond("GET h1:1/admin/members", 200, json(members.formatted(true, true)));
     nodes.respond("GET h3:1/admin/members", 200, json(members.formatted(false, false)));
     MemberChecks checks = new MemberChecks(new NodeSession(nodes, "h1:1"), () -> 1_000);

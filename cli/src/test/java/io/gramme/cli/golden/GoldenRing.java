@@ -5,6 +5,7 @@ import io.gramme.cli.Gramme;
 import io.gramme.cli.session.ConnectionOptions;
 import io.gramme.cli.session.NodeClient;
 import io.gramme.cli.session.NodeResponse;
+import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
@@ -64,6 +65,8 @@ record GoldenRing(Path folder) implements NodeClient {
       int status = file.group(2) == null ? 200 : Integer.parseInt(file.group(2));
       return new NodeResponse(status, tree, tree.toString());
     }
+    if (name.equals("internal-self"))
+      return NodeResponse.of(NodeSession.document("cluster_id", "one"));
     return NodeResponse.text(404, "no such resource");
   }
 }

@@ -160,6 +160,7 @@ class OverviewCommandsTest {
 
   @Test
   void upgradeCheckAsksEarlierMembersForTheirHints() {
+    runner.nodes.connect("h1:8098", "h2:1");
     String tree =
         "{'asked':'n1','stop_check':{'can_stop':true,'reasons':[],'warnings':[]},"
             + "'members':[{'id':'n2','http':'h2:1','state':'up','answered':false}]}";

@@ -117,6 +117,15 @@ class ResizeCommandTest {
     assertThat(runner.err()).contains(state);
   }
 
+  @Test
+  void refusesNodesOfRingsThatWereCreatedAlike() {
+    respond("GET 127.0.0.1:1/internal/self", "{'id':'n1','ring_epoch':1,'ring_id':'a'}");
+    respond("GET 127.0.0.1:2/internal/self", "{'id':'n2','ring_epoch':1,'ring_id':'b'}");
+
+    assertThat(runner.run("resize", "--timeout", "0", "127.0.0.1:1", "127.0.0.1:2")).isOne();
+    assertThat(runner.err()).contains("have different rings");
+  }
+
   private void respond(String request, String json) {
     runner.nodes.respond(request, 200, json.replace('\'', '"'));
   }

@@ -8,11 +8,13 @@ import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.RingVersion;
 import io.gramme.core.ring.Stage;
 import io.gramme.core.ring.claim.PlacementViolation;
+import io.gramme.documents.Recipient;
 import io.gramme.documents.RingStatus;
 import io.gramme.documents.StagedList;
 import io.gramme.service.NodeView;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -58,7 +60,8 @@ public record RingReport(NodeView view) {
                     member.zone(),
                     http(member.id()),
                     ring.partitionsOf(member.id()).size(),
-                    rounded(ideal.get(member.id()))))
+                    rounded(ideal.get(member.id())),
+                    recipient(member.id())))
         .toList();
   }
 
@@ -82,6 +85,15 @@ public record RingReport(NodeView view) {
   /** The HTTP address of a node; empty if it is unknown. */
   String http(NodeId node) {
     return view.state().addresses().of(node).map(NodeAddress::http).orElse("");
+  }
+
+  /** What a request to the address of a node names; empty if the address is unknown. */
+  Optional<String> recipient(NodeId node) {
+    String ring = view.state().root().hex();
+    return view.state()
+        .addresses()
+        .of(node)
+        .map(address -> new Recipient(ring, address.directoryId()).text());
   }
 
   /** The staged changes. */

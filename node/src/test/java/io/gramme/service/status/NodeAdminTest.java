@@ -180,7 +180,10 @@ class NodeAdminTest {
     assertThat(ring.isSettled()).isTrue();
     assertThat(ring.stages()).isEqualTo(new RingStatus.Stages(0, 0, 16));
     assertThat(ring.members()).containsExactly("ann", "bob");
-    assertThat(ring.nodes()).startsWith(new RingStatus.Share("ann", 100, "", "h1:8098", 8, 8.0));
+    assertThat(ring.nodes().get(0))
+        .usingRecursiveComparison()
+        .ignoringFields("recipient")
+        .isEqualTo(new RingStatus.Share("ann", 100, "", "h1:8098", 8, 8.0, Optional.empty()));
     assertThat(ring.history()).hasSize(1);
   }
 
