@@ -528,9 +528,8 @@ public final class Bucket<T> {
    *
    * <p>The query and the conditions read a quorum of primaries, or the R of the {@link Options}. A
    * PR there sets the primaries of the conditions. In a consistent type, and in a bucket with
-   * siblings, no later write is lost. In other buckets a condition is no lock: a write is lost if
-   * it arrives between the node's check of its key and the delete, normally a few milliseconds, or
-   * if none of these primaries has it yet.
+   * siblings, no later write is lost. With last-write-wins, a write that the check misses is lost
+   * only if it is more than 15 seconds older than the delete.
    *
    * @return the number of confirmed deletes, without the keys that have changed
    * @throws IncompleteBatchException if some keys have failed; later results then stay too

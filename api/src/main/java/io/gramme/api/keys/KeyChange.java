@@ -1,6 +1,8 @@
 package io.gramme.api.keys;
 
 import io.gramme.core.causality.Context;
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Value;
 import io.gramme.request.coordination.ReadOptions;
@@ -13,6 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * A write or a delete of a key, with the read that it may need first.
@@ -26,6 +29,9 @@ import java.util.concurrent.CompletionStage;
  */
 public record KeyChange(
     KeyValue store, Key key, Optional<Context> own, ReadOptions reading, WriteOptions writing) {
+
+  /** More than a write usually travels, and than clocks may differ by default. */
+  private static final Duration OVERTAKING = Duration.ofSeconds(15);
 
   /**
    * What a client requires of a key.
@@ -69,12 +75,36 @@ public record KeyChange(
 
   /** Deletes the key if the condition holds and the key has a value. */
   public <F> CompletionStage<Outcome<F>> deleteIf(Condition<F> condition) {
-    return perform(
-        condition,
-        (read, rest) ->
-            read instanceof ReadOutcome.Found found
-                ? store.deleteFound(key, found.siblings(), contextAfter(read), rest)
-                : CompletableFuture.completedStage(new WriteOutcome.NothingToDelete()));
+    return perform(condition, (read, rest) -> deleteAfter(read, yielding(read, rest)));
+  }
+
+  /** Deletes what a read of {@link #store} returns now. */
+  CompletionStage<WriteOutcome> readAndDelete() {
+    return perform(read -> Optional.empty(), this::deleteAfter)
+        .thenApply(outcome -> ((Attempted<?>) outcome).outcome());
+  }
+
+  private CompletionStage<WriteOutcome> deleteAfter(ReadOutcome read, WriteOptions options) {
+    return read instanceof ReadOutcome.Found found
+        ? store.deleteFound(key, found.siblings(), contextAfter(read), options)
+        : CompletableFuture.completedStage(new WriteOutcome.NothingToDelete());
+  }
+
+  /**
+   * With last-write-wins, the tombstone gets an early and final time, so that it loses against the
+   * writes that the check has missed. The time of an old version would be too early: the grace
+   * period of a tombstone counts from its time.
+   */
+  private WriteOptions yielding(ReadOutcome read, WriteOptions options) {
+    boolean isLastWriteWins = store.allowsRenewedVersions(key);
+    if (!isLastWriteWins || !(read instanceof ReadOutcome.Found found)) return options;
+    HybridTime checked = found.siblings().latestTime();
+    // Against a version that the client has not read, the time of its request decides.
+    if (contextAfter(read).seen().latestTime().compareTo(checked) < 0) return options;
+    HybridTime time =
+        HybridTime.ofMillis(store.nowMillis() - OVERTAKING.toMillis()).atLeastAfter(checked);
+    return options.with(
+        WriteIdentity.first(time, ThreadLocalRandom.current().nextLong()).correctedTo(time));
   }
 
   /** Writes a value if the condition holds. */

@@ -142,9 +142,7 @@ public final class TokenSession implements KeyValue {
    */
   @Override
   public CompletionStage<WriteOutcome> delete(Key key, ReadOptions reading, WriteOptions options) {
-    return new KeyChange(this, key, Optional.empty(), reading, options)
-        .deleteIf(read -> Optional.empty())
-        .thenApply(outcome -> ((KeyChange.Attempted<?>) outcome).outcome());
+    return new KeyChange(this, key, Optional.empty(), reading, options).readAndDelete();
   }
 
   /** A result has satisfied the token, so its own token stands for both. */

@@ -85,6 +85,11 @@ public record WriteOptions(
     return new WriteOptions(w, pw, dw, nodeConfirms, syncOnWrite, timeout, other, identity, trace);
   }
 
+  /** The options with another identity. */
+  public WriteOptions with(WriteIdentity other) {
+    return new WriteOptions(w, pw, dw, nodeConfirms, syncOnWrite, timeout, lifetime, other, trace);
+  }
+
   /** Options that leave everything to the bucket. */
   public static WriteOptions defaults(Duration timeout) {
     return new WriteOptions(
