@@ -116,6 +116,8 @@ spec:
       args:
         {{- if eq $task "shrink" }}
         - --shrink-only
+        {{- /* A rollback reuses this text, so it cannot depend on the present size. One pod with a ring suffices. */}}
+        - --unlisted={{ range until 8 }}{{ if . }},{{ end }}{{ $root.Release.Name }}-{{ add $root.Values.replicas . }}.{{ include "gramme.suffix" $root }}{{ end }}
         {{- if not .Values.jobs.skipStopCheck }}
         - --before-update
         {{- end }}

@@ -14,6 +14,7 @@ import io.gramme.cli.session.Action;
 import io.gramme.cli.session.Action.Argument;
 import io.gramme.cli.session.Action.Option;
 import io.gramme.cli.session.Action.ParsedArguments;
+import io.gramme.cli.session.NodeList;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.NodeSession;
@@ -48,6 +49,11 @@ final class Resize {
 
   private static final Option SHRINK_ONLY =
       Option.flag("--shrink-only", "Only let the unlisted members leave.");
+  private static final Option UNLISTED =
+      new Option(
+          "--unlisted",
+          "NODES",
+          "Further addresses, with commas. Wait while only these may have a ring.");
   private static final Option ALLOW_FEWER =
       Option.flag("--allow-fewer-replicas", "Accept fewer members than the ring has replicas.");
   private static final Option TIMEOUT =
@@ -68,6 +74,7 @@ final class Resize {
   private final NodeSession session;
   private final ParsedArguments parsed;
   private final List<String> addresses;
+  private final List<String> unlisted;
 
   /** The sessions with the unlisted participants that this run has seen, by their ids. */
   private final Map<String, NodeSession> departing = new TreeMap<>();
@@ -84,6 +91,11 @@ final class Resize {
     this.session = session.brief();
     this.parsed = parsed;
     this.addresses = parsed.arguments().stream().map(it -> new Endpoint(it).value()).toList();
+    this.unlisted =
+        parsed
+            .option(UNLISTED.name())
+            .map(text -> NodeList.parse(UNLISTED.name(), text).addresses())
+            .orElse(List.of());
     this.timeout = seconds(TIMEOUT, "3600");
     this.drain = seconds(DRAIN, "10");
   }
@@ -103,7 +115,7 @@ final class Resize {
             List.of(Argument.many("HOST:PORT", "HTTP address of each node.")),
             (session, parsed) -> new Resize(session, parsed).run(),
             Action::confirmation)
-        .with(SHRINK_ONLY, ALLOW_FEWER, TIMEOUT, DRAIN, BEFORE_UPDATE);
+        .with(SHRINK_ONLY, UNLISTED, ALLOW_FEWER, TIMEOUT, DRAIN, BEFORE_UPDATE);
   }
 
   private NodeResponse run() {
@@ -151,6 +163,8 @@ final class Resize {
     NodeSession node = at(round.coordinator().map(ListedNode::address).orElse(addresses.get(0)));
     try {
       Optional<ResizeStep> step = round.beforeRing();
+      if (round.coordinator().isEmpty())
+        step = step.map(it -> ResizeRound.heeding(it, unlisted.stream().map(this::probe)));
       return perform(step.isPresent() ? step.get() : inRing(round, node), node);
     } catch (NodeUnreachableException e) {
       return new Wait(e.getMessage());

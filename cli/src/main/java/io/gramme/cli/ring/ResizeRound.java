@@ -72,6 +72,24 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
         .map(rings -> new Refuse(String.join(" and ", rings.values()) + " have different rings"));
   }
 
+  /**
+   * The step while no listed node has a ring. The caller may remove the unlisted nodes after a
+   * success, although they have all data.
+   */
+  static ResizeStep heeding(ResizeStep step, Stream<ListedNode> unlisted) {
+    if (!(step instanceof Done || step instanceof Create)) return step;
+    return unlisted
+        .filter(node -> node.mayExist() && !node.lacksRing())
+        .findFirst()
+        .<ResizeStep>map(
+            node ->
+                new Wait(
+                    "no listed node has a ring, but the node at "
+                        + node.address()
+                        + " may have one"))
+        .orElse(step);
+  }
+
   /** A silent node may have the ring and its data. */
   private ResizeStep withoutCoordinator() {
     boolean areAllNew = listed.stream().allMatch(ListedNode::lacksRing);

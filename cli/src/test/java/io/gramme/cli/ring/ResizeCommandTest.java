@@ -126,6 +126,16 @@ class ResizeCommandTest {
     assertThat(runner.err()).contains("have different rings");
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, 0", "1, 1"})
+  void findsNothingToShrinkOnlyIfOtherNodesHaveNoRing(int epoch, int exit) {
+    respond("GET 127.0.0.1:1/internal/self", "{'id':'n1','ring_epoch':0}");
+    respond("GET 127.0.0.1:2/internal/self", "{'id':'n2','ring_epoch':" + epoch + "}");
+    String line = "resize --shrink-only --unlisted 127.0.0.1:2 --timeout 0 127.0.0.1:1";
+
+    assertThat(runner.run(line.split(" "))).as(runner::err).isEqualTo(exit);
+  }
+
   private void respond(String request, String json) {
     runner.nodes.respond(request, 200, json.replace('\'', '"'));
   }
