@@ -48,6 +48,11 @@ final class FixedBackups implements Backups {
   }
 
   @Override
+  public CompletionStage<AdminResult> prune(String latest, int keep) {
+    return CompletableFuture.completedStage(echo("keep " + keep + " with " + latest));
+  }
+
+  @Override
   public CompletionStage<AdminResult> take(RecordBatch batch) {
     return CompletableFuture.completedStage(
         echo(batch.items().size() + " records, " + lastImport.get()));

@@ -70,6 +70,7 @@ class PermissionsOfRoutesTest {
           Map.entry("/admin/overview", "observe operate"),
           Map.entry("/admin/bucket-types", "observe operate"),
           Map.entry("/admin/backups", "observe operate"),
+          Map.entry("/admin/backups/prune", "observe operate"),
           Map.entry("/admin/restore/properties", "operate"),
           Map.entry("/admin/restore/keys", "operate"),
           Map.entry("/admin/plan", "observe operate"),

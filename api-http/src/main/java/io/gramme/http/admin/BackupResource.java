@@ -43,6 +43,13 @@ public final class BackupResource {
         document -> CompletableFuture.completedStage(backups.begin(kept(document), run(document))));
   }
 
+  /** {@code POST /admin/backups/prune {"backup": "NAME", "keep": 3}}: deletes old backups. */
+  public DeferredResponse prune(Request request) {
+    return requests.posted(
+        request,
+        document -> backups.prune(document.text("backup"), document.count("keep", MAX_KEPT)));
+  }
+
   /**
    * {@code GET /admin/backups}: their state. With {@code ?of=n1,n2&unrepaired=n2&unfilled=}, also
    * what backups of these members cover.

@@ -84,6 +84,7 @@ public final class RouteTable {
         forOperators("/admin/backups")
             .get(OBSERVE, to -> to.backups()::state)
             .post(OPERATE, to -> to.backups()::begin),
+        forOperators("/admin/backups/prune").post(OPERATE, to -> to.backups()::prune),
         forOperators("/admin/restore/properties")
             .get(OPERATE, to -> to.restore()::properties)
             .post(OPERATE, to -> to.restore()::createType)

@@ -1,6 +1,5 @@
 package io.gramme.cli.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.session.Action;
 import io.gramme.cli.session.Action.Option;
@@ -21,7 +20,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,7 +30,7 @@ import org.apache.hc.core5.http.HttpStatus;
 
 /**
  * Backs up one node, or all members one after the other, and waits for the results. A member that
- * fails does not affect the backups of the others.
+ * fails does not prevent the backups of the others, but all keep their old ones.
  */
 public final class BackupCommand {
 
@@ -38,8 +39,23 @@ public final class BackupCommand {
       new Option(
           "--keep", "N", "Remove all but the newest N backups of each node (default: keep all).");
 
-  /** The part of {@code /stats} that matters here. */
-  private record Stats(long grammeHints) {}
+  private static final int MAX_PASSES = 3;
+
+  /** One backup of each member. */
+  private record Pass(List<Outcome> outcomes, List<HintWatch> hints) {
+    NodeResponse.Exit exit() {
+      return outcomes.stream()
+          .map(each -> each.response().exit())
+          .filter(exit -> exit != NodeResponse.Exit.DONE)
+          .findFirst()
+          .orElse(NodeResponse.Exit.DONE);
+    }
+
+    boolean needsRepeat() {
+      return exit() == NodeResponse.Exit.DONE
+          && hints.stream().anyMatch(HintWatch::mayHaveDelivered);
+    }
+  }
 
   /** A member with the result of its backup. */
   private record Outcome(MemberBackup member, NodeResponse response) {
@@ -98,7 +114,9 @@ public final class BackupCommand {
 
   private static int count(String text) {
     try {
-      return Integer.parseInt(text);
+      int count = Integer.parseInt(text);
+      if (count < 0) throw new IllegalArgumentException(KEEP.name() + " is at least 1");
+      return count;
     } catch (NumberFormatException e) {
       throw new IllegalArgumentException(KEEP.name() + " needs a number, not " + text, e);
     }
@@ -124,29 +142,81 @@ public final class BackupCommand {
       return members.exit();
     }
     result.putArray("warnings");
-    List<Outcome> outcomes = new ArrayList<>();
     boolean isSettled = isSettled();
-    if (!isSettled) warn("partitions are in transfer");
+    if (!isSettled)
+      warn(
+          "partitions are in transfer; records that move between nodes during the backups can be missing in all of them. Back up again afterwards.");
     RingBoundary ring = RingBoundary.of(first, members.tree());
-    for (MemberStatus each : Documents.readList(members.tree(), MemberStatus.class)) {
-      MemberBackup member = new MemberBackup(each.id(), first.with(each, ring));
-      NodeResponse response = backUp(member);
-      outcomes.add(report(new Outcome(member, response)));
+    List<MemberBackup> all =
+        Documents.readList(members.tree(), MemberStatus.class).stream()
+            .map(each -> new MemberBackup(each.id(), first.with(each, ring)))
+            .toList();
+    Pass pass = pass(all);
+    for (int passes = 1; pass.needsRepeat(); passes++) {
+      if (passes == MAX_PASSES)
+        return fail(
+            "Members still deliver hints, so some writes can be in no backup. Back up again when '"
+                + Program.NAME
+                + " hints' shows none.");
+      console.errorLine("Members have delivered hints meanwhile. Repeating the backups.");
+      pass = pass(all);
     }
-    reportCoverage(outcomes, isSettled);
-    return outcomes.stream()
-        .map(each -> each.response().exit())
-        .filter(exit -> exit != NodeResponse.Exit.DONE)
-        .findFirst()
-        .orElse(NodeResponse.Exit.DONE);
+    reportCoverage(pass.outcomes(), isSettled);
+    if (keep == 0) return pass.exit();
+    if (pass.exit() == NodeResponse.Exit.DONE && isSettled) return prune(pass.outcomes());
+    warn("all old backups stay, because the new ones can be incomplete.");
+    return pass.exit();
+  }
+
+  private Pass pass(List<MemberBackup> members) {
+    result.putArray("nodes");
+    Pass pass = new Pass(new ArrayList<>(), new ArrayList<>());
+    Map<MemberBackup, NodeResponse> silent = new HashMap<>();
+    for (MemberBackup member : members) {
+      try {
+        pass.hints().add(HintWatch.begin(member));
+      } catch (NodeUnreachableException e) {
+        silent.put(member, NodeResponse.failed(e));
+      }
+    }
+    for (MemberBackup member : members) {
+      NodeResponse response = silent.containsKey(member) ? silent.get(member) : backUp(member);
+      pass.outcomes().add(report(new Outcome(member, response)));
+    }
+    return pass;
+  }
+
+  private NodeResponse.Exit prune(List<Outcome> outcomes) {
+    NodeResponse.Exit exit = NodeResponse.Exit.DONE;
+    for (Outcome each : outcomes) {
+      NodeResponse response = each.member().prune(each.backup().backup().orElse(""), keep);
+      if (response.isDone())
+        ((ObjectNode) each.response().tree()).set("pruned", response.tree().get("pruned"));
+      else if (response.status() == HttpStatus.SC_NOT_FOUND)
+        warn(
+            each.member()
+                + " has an earlier version, and keeps its old backups until its upgrade.");
+      else
+        exit =
+            fail(
+                each.member()
+                    + " has not deleted its old backups: "
+                    + String.join("; ", response.reasons()));
+    }
+    return exit;
+  }
+
+  private NodeResponse.Exit fail(String reason) {
+    console.errorLine(reason);
+    result.put("error", reason);
+    return NodeResponse.Exit.REFUSED;
   }
 
   /** Reads first, because a paused member would begin the backup whenever it continues. */
   private NodeResponse backUp(MemberBackup member) {
     try {
-      JsonNode stats = member.read("/stats").tree();
-      Documents.tryRead(stats, Stats.class).ifPresent(it -> warnOfHints(member, it.grammeHints()));
-      return member.run(keep, Optional.of(start), meter);
+      member.read("/stats");
+      return member.run(0, Optional.of(start), meter);
     } catch (NodeUnreachableException e) {
       return NodeResponse.failed(e);
     }
@@ -165,20 +235,9 @@ public final class BackupCommand {
     return !ring.isDone() || Documents.read(ring.tree(), RingStatus.class).isSettled();
   }
 
-  private void warnOfHints(MemberBackup member, long hints) {
-    if (hints == 0) return;
-    String text = " stores " + hints + " hints that can be delivered during the backup";
-    warn(member.session().node() + text);
-  }
-
-  /** Records that move can be in no backup, because each backup has another time. */
   private void warn(String warning) {
     result.withArray("warnings").add(warning);
-    console.errorLine(
-        "Warning: "
-            + warning
-            + "; records that move between nodes during the backups can be missing in all of"
-            + " them. Back up again afterwards.");
+    console.errorLine("Warning: " + warning);
   }
 
   private Outcome report(Outcome outcome) {

@@ -70,6 +70,16 @@ record MemberBackup(String id, NodeSession session, Duration stallLimit) {
     }
   }
 
+  /** Deletes the old backups, if the one with this name is still complete. */
+  NodeResponse prune(String latest, int keep) {
+    try {
+      return session.post(
+          PATH + "/prune", NodeSession.document("backup", latest).put("keep", keep));
+    } catch (NodeUnreachableException e) {
+      return NodeResponse.failed(e);
+    }
+  }
+
   private NodeResponse awaitEnd(ProgressMeter meter) throws NodeUnreachableException {
     long bytes = -1;
     long progressNanos = System.nanoTime();

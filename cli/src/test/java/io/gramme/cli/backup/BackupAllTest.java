@@ -9,6 +9,7 @@ import io.gramme.cli.terminal.Console;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,6 +72,7 @@ class BackupAllTest {
     assertThat(run("backup", "--all", "--keep", "7")).isEqualTo(3);
     assertThat(out.toString()).contains("/b/n1/", "/b/n3/", "2 of 3 members", "All is covered.");
     assertThat(err.toString()).contains("h2:1 (n2): The node at h2:1 does not answer");
+    assertThat(nodes.requests()).noneMatch(each -> each.contains("keep"));
     assertThat(nodes.requests()).noneMatch(each -> each.startsWith("POST h2:1"));
   }
 
@@ -133,10 +135,53 @@ class BackupAllTest {
         .contains("no progress", "/b/n1");
   }
 
+  @Test
+  void deletesOldBackupsAfterAllMembersHaveNewOne() {
+    for (int i = 1; i <= 3; i++) endsWith(i, done("n" + i, false));
+    nodes.respond("POST h3:1/admin/backups/prune", 404, "no such resource");
+
+    assertThat(run("backup", "--all", "--keep", "7")).isZero();
+
+    assertThat(posts())
+        .extracting(each -> each.contains("\"keep\":7"))
+        .containsExactly(false, false, false, true, true, true);
+    assertThat(err.toString()).contains("h3:1 (n3) has an earlier version, and keeps");
+  }
+
+  @Test
+  void repeatsBackupsOnlyIfHintIsDeliveredMeanwhile() {
+    for (int i = 1; i <= 3; i++) endsWith(i, done("n" + i, false));
+    nodes.respond("GET h3:1/admin/hints", 200, "{\"counted\":true,\"hints\":1}");
+    assertThat(run("backup", "--all")).isZero();
+    assertThat(posts()).hasSize(3);
+
+    nodes.respondLater(
+        "GET h3:1/admin/hints",
+        "{\"counted\":true,\"hints\":1,\"targets\":{\"n1\":{\"delivered\":1}}}");
+    assertThat(run("backup", "--all")).isZero();
+    assertThat(posts()).hasSize(3 + 6);
+  }
+
+  @Test
+  void failsAndDeletesNothingIfHintsMayMoveInEachPass() {
+    for (int i = 1; i <= 3; i++) endsWith(i, done("n" + i, false));
+    nodes.respond("GET h3:1/admin/hints", 503, "busy");
+
+    assertThat(run("backup", "--all", "--keep", "1")).isOne();
+
+    assertThat(posts()).hasSize(9).noneMatch(each -> each.contains("keep"));
+  }
+
+  private List<String> posts() {
+    return nodes.requests().stream().filter(each -> each.startsWith("POST")).toList();
+  }
+
   private void endsWith(int member, String state) {
     String address = "h" + member + ":1";
     nodes
         .respond("GET " + address + "/stats", 200, "{}")
+        .respond("GET " + address + "/admin/hints", 200, "{\"counted\":true}")
+        .respond("POST " + address + "/admin/backups/prune", 200, "{\"pruned\":2}")
         .respond("POST " + address + "/admin/backups", 200, "{}")
         .respond("GET " + address + "/admin/backups", 200, state);
   }

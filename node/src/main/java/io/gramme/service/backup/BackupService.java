@@ -7,6 +7,7 @@ import io.gramme.core.ring.Ring;
 import io.gramme.documents.BackupState;
 import io.gramme.documents.Confirmation;
 import io.gramme.documents.CoverageReport;
+import io.gramme.documents.PrunedBackups;
 import io.gramme.documents.overview.CurrentImport;
 import io.gramme.repair.antientropy.AntiEntropyView;
 import io.gramme.service.AdminResult;
@@ -27,9 +28,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -40,6 +43,9 @@ import org.slf4j.LoggerFactory;
 public final class BackupService implements Backups {
 
   private static final Logger LOG = LoggerFactory.getLogger(BackupService.class);
+  private static final AdminResult NO_DIRECTORY =
+      AdminResult.refused(
+          "no backup directory is configured: set gramme.backup.dir and restart the node");
 
   /**
    * The settings of backups.
@@ -71,6 +77,7 @@ public final class BackupService implements Backups {
   private final AtomicReference<Optional<Thread>> running = new AtomicReference<>(Optional.empty());
   private final ScheduledExecutorService watcher =
       Executors.newSingleThreadScheduledExecutor(BackupService::thread);
+  private final Semaphore pruning = new Semaphore(1);
   private boolean isUnreadable;
   private volatile BackupState last = BackupState.NONE;
   private volatile FilledReplicas lastFilled = FilledReplicas.UNKNOWN;
@@ -161,9 +168,7 @@ public final class BackupService implements Backups {
 
   @Override
   public AdminResult begin(int keep, Optional<Instant> run) {
-    if (settings.backup().isEmpty())
-      return AdminResult.refused(
-          "no backup directory is configured: set gramme.backup.dir and restart the node");
+    if (settings.backup().isEmpty()) return NO_DIRECTORY;
     Thread thread = thread(() -> run(settings.backup().get(0), keep, run));
     Optional<Thread> before = running.get();
     boolean isFree = before.isEmpty() || !before.get().isAlive();
@@ -172,6 +177,26 @@ public final class BackupService implements Backups {
     last = BackupState.running(view.nowMillis(), BackupState.Progress.NONE);
     thread.start();
     return new AdminResult.Done(new Confirmation("The backup has begun."));
+  }
+
+  @Override
+  public CompletionStage<AdminResult> prune(String latest, int keep) {
+    if (settings.backup().isEmpty()) return CompletableFuture.completedStage(NO_DIRECTORY);
+    if (!pruning.tryAcquire())
+      return CompletableFuture.completedStage(AdminResult.refused("this node is deleting backups"));
+    return CompletableFuture.supplyAsync(
+        () -> pruneNow(latest, keep), task -> thread(task).start());
+  }
+
+  private AdminResult pruneNow(String latest, int keep) {
+    try {
+      return new AdminResult.Done(
+          new PrunedBackups(settings.backup().get(0).repository().pruneBeside(latest, keep)));
+    } catch (DirectoryRefusedException | StorageFailedException e) {
+      return AdminResult.refused(e.getMessage());
+    } finally {
+      pruning.release();
+    }
   }
 
   @Override

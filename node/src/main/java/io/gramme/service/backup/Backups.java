@@ -48,6 +48,13 @@ public interface Backups {
   AdminResult begin(int keep, Optional<Instant> run);
 
   /**
+   * Deletes old backups. Rejected unless the backup with this name is complete; it stays.
+   *
+   * @param keep number of backups to keep, at least 1
+   */
+  CompletionStage<AdminResult> prune(String latest, int keep);
+
+  /**
    * Imports records into the ring: a quorum of the replicas merges each record, as in a repair. The
    * import creates no new version, so a repeated import changes nothing. If the result is not a
    * success, some of the records may be stored. The stage never completes exceptionally.

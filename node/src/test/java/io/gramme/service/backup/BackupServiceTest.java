@@ -77,6 +77,33 @@ class BackupServiceTest {
   }
 
   @Test
+  void prunesOnlyBesideExistingBackupAndCountsRunOnce() {
+    try (DataDirectory directory = open(scratch.resolve("data"), EngineChoice.AUTO);
+        DataDirectory hints = open(scratch.resolve("data/hints"), EngineChoice.AUTO)) {
+      NodeBackup backup = what(directory, hints).get(0);
+      String latest = "";
+      for (long millis : new long[] {1_000, 2_000, 3_000, 3_500}) {
+        var options =
+            new NodeBackup.Options(
+                new BackupManifest.RingInfo(1, 8, 0),
+                Backups.KEEP_ALL,
+                () -> Long.MAX_VALUE,
+                false,
+                Optional.of(Instant.ofEpochSecond(millis / 1_000)));
+        latest = backup.run(options, millis, any -> {}, () -> false).manifest().name();
+      }
+      BackupService service = service(List.of(backup), Long.MAX_VALUE);
+      List<String> all = service.withFolder().backups();
+
+      assertThat(service.prune("absent", 1).toCompletableFuture().join())
+          .isInstanceOf(AdminResult.Refused.class);
+      service.prune(latest, 2).toCompletableFuture().join();
+
+      assertThat(service.withFolder().backups()).isEqualTo(all.subList(0, 3));
+    }
+  }
+
+  @Test
   void reportsNoLostRecordsInNewRing() {
     try (DataDirectory directory = open(scratch.resolve("data"), EngineChoice.AUTO);
         DataDirectory hints = open(scratch.resolve("data/hints"), EngineChoice.AUTO)) {

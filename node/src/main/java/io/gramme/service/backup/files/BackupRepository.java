@@ -1,6 +1,7 @@
 package io.gramme.service.backup.files;
 
 import io.gramme.service.backup.files.BackupManifest.Entry;
+import io.gramme.storage.DirectoryLock;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.DurableFile;
@@ -203,13 +204,18 @@ public record BackupRepository(Path folder) {
    * unreadable, its files are unknown, so no file is deleted.
    *
    * @param latest the backup that was just made; it stays, also if the clock was set back
-   * @param backups the number of backups that stay, at least 1
+   * @param backups the number of backups that stay, at least 1; those of one run count as one
    * @return the number of deleted backups
    */
   int prune(BackupManifest latest, int backups) throws IOException {
     Path own = manifestOf(latest.name());
-    List<Path> old =
-        manifests().stream().filter(each -> !each.equals(own)).skip(backups - 1L).toList();
+    Set<String> kept = new HashSet<>(Set.of(runOf(own)));
+    List<Path> old = new ArrayList<>();
+    for (Path each : manifests()) {
+      String run = runOf(each);
+      if (kept.size() < backups) kept.add(run);
+      if (!kept.contains(run)) old.add(each);
+    }
     for (Path each : old) Files.delete(each);
     new DurableFolder(folder).sync();
     Set<String> named = new HashSet<>();
@@ -218,5 +224,39 @@ public record BackupRepository(Path folder) {
     for (Path file : new DurableFolder(files()).files(SUM))
       if (!named.contains(file.getFileName().toString())) Files.delete(file);
     return old.size();
+  }
+
+  /** A command for all members can make several backups of each. */
+  private static String runOf(Path manifest) {
+    try {
+      return BackupManifest.read(manifest).run().map(Instant::toString).orElse(manifest.toString());
+    } catch (DirectoryRefusedException | StorageFailedException unreadable) {
+      return manifest.toString();
+    }
+  }
+
+  /**
+   * Deletes all backups except the newest, if a backup is still complete. The call blocks.
+   *
+   * @param latest the name of that backup, which stays
+   * @return the number of deleted backups
+   * @throws DirectoryRefusedException if that backup is missing or incomplete, or another is active
+   * @throws StorageFailedException if the disk fails
+   */
+  public int pruneBeside(String latest, int backups) {
+    if (!manifests().contains(manifestOf(latest)))
+      throw new DirectoryRefusedException(folder + " has no backup " + latest);
+    try {
+      DirectoryLock lock = DirectoryLock.take(folder);
+      try {
+        BackupManifest manifest = BackupManifest.read(manifestOf(latest));
+        BackupCheck.requireComplete(manifest, this);
+        return prune(manifest, backups);
+      } finally {
+        lock.close();
+      }
+    } catch (IOException e) {
+      throw new StorageFailedException("deleting backups in " + folder + ": " + e, e);
+    }
   }
 }
