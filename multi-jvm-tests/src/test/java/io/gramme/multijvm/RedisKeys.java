@@ -2,7 +2,10 @@ package io.gramme.multijvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Keys of the Redis port in a ring with nodes of 0.3.0, which vote but cannot run its commands. */
+/**
+ * Keys of the Redis port in a ring with nodes of a release. Those of 0.3.0 vote but cannot run its
+ * commands.
+ */
 final class RedisKeys {
 
   /** So many that each node is the first primary of some. */

@@ -16,7 +16,8 @@ final class ReleasedVersion {
   private static final String FIRST = "a6217bf";
   private static final String SECOND = "55467287";
   private static final String THIRD = "ba635eb5";
-  private static final String LATEST = "4b1a8da9";
+  private static final String FOURTH = "4b1a8da9";
+  private static final String LATEST = "5521042f";
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
   private ReleasedVersion() {}
@@ -27,6 +28,11 @@ final class ReleasedVersion {
   static NodeClasses classes() {
     String given = System.getProperty("gramme.released", "");
     return NodeClasses.ofTree(given.isEmpty() ? build(LATEST) : Path.of(given));
+  }
+
+  /** The fourth release, which has no renewals and no Redis port. */
+  static NodeClasses classesOfFourth() {
+    return NodeClasses.ofTree(build(FOURTH));
   }
 
   /** The third release, which has no declared indexes. */

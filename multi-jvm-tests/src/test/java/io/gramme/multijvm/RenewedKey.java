@@ -6,7 +6,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 
 /**
- * A session and a cart in a ring with nodes of 0.3.0, which knows neither renewals nor their
+ * A session and a cart in a ring with nodes of a release. 0.3.0 knows neither renewals nor their
  * expiry.
  */
 final class RenewedKey {
@@ -17,16 +17,20 @@ final class RenewedKey {
 
   private RenewedKey() {}
 
-  /**
-   * A renewal could undo a delete of the release, which would also ignore the expiry of a map. The
-   * refusals name the nodes n2 and n3, and change nothing.
-   */
-  static void assertRefusedBeside(StoreClient upgraded, StoreClient released) {
+  static void write(StoreClient upgraded) {
     assertThat(
             StoreClient.retrying(
                     () -> upgraded.putExpiring(SESSION.with("w", 3), "ann", FIRST_SECONDS))
                 .status())
         .isEqualTo(204);
+  }
+
+  /**
+   * A renewal could undo a delete of the release, which would also ignore the expiry of a map. The
+   * refusals name the nodes n2 and n3, and change nothing.
+   */
+  static void assertRefusedBeside(StoreClient upgraded, StoreClient released) {
+    write(upgraded);
     String maps = "{\"props\":{\"datatype\":\"map\"}}";
     assertThat(StoreClient.retrying(() -> upgraded.post("/types/expiring-maps", maps)).status())
         .isEqualTo(204);

@@ -79,6 +79,11 @@ abstract class UpgradeAndReturn {
   /** Whether the release has declared indexes. */
   abstract boolean hasDeclarations();
 
+  /** Whether the release declares them one by one, and so reads format 5. */
+  boolean hasSingleIndexes() {
+    return false;
+  }
+
   /** Runs while only the second node has the release again. */
   void checkWithSecondBack(IndexedKeys indexed) {
     indexed.assertFoundBy(first.client(), "all");
@@ -116,7 +121,7 @@ abstract class UpgradeAndReturn {
       assertThat(DeclaredKeys.declare(first.client()).status())
           .isEqualTo(hasDeclarations() ? 204 : 409);
       assertFindsDeclared(second.client(), 3);
-      DeclaredKeys.assertRefusesLaterFunctions(first.client());
+      if (!hasSingleIndexes()) DeclaredKeys.assertRefusesLaterFunctions(first.client());
 
       program.acceptResetsBy(second);
       upgrade.replace(second, thisVersion, registers, program);
@@ -150,7 +155,7 @@ abstract class UpgradeAndReturn {
     goBackWhileGrantsAreEnforced();
     for (NodeProcess node : jvms.all()) node.assertReadsAllMessages();
     goBackWithFeed();
-    if (hasDeclarations()) endWayBack();
+    if (hasDeclarations() && !hasSingleIndexes()) endWayBack();
   }
 
   private void assertFindsDeclared(StoreClient client, int r) {

@@ -4,9 +4,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * The upgrade from the latest release, and the way back. Queries, declared indexes, watches and
- * change feeds work at both versions while they share a ring, and so does the Redis port of an
- * upgraded node. Renewals and expiring maps are refused then.
+ * The upgrade from the latest release, and the downgrade. Queries, declared indexes, watches,
+ * change feeds, renewals and Redis commands work while both versions share a ring.
  */
 @Tag("upgrade")
 @Tag("long-form")
@@ -25,7 +24,9 @@ class UpgradeTest extends UpgradeAndReturn {
   @Override
   void checkWithFirstUpgraded(IndexedKeys indexed) {
     super.checkWithFirstUpgraded(indexed);
-    RenewedKey.assertRefusedBeside(first.client(), second.client());
+    RenewedKey.write(first.client());
+    RenewedKey.assertRenewedBy(second.client());
+    RenewedKey.assertRenewalReadBy(first.client());
     RedisKeys.createType(first.client());
     RedisKeys.assertCountedBeside(redisOfFirst(), second.client(), 10);
   }
@@ -48,6 +49,11 @@ class UpgradeTest extends UpgradeAndReturn {
 
   @Override
   boolean hasDeclarations() {
+    return true;
+  }
+
+  @Override
+  boolean hasSingleIndexes() {
     return true;
   }
 }
