@@ -1,5 +1,8 @@
 package io.gramme.request.coordination.write;
 
+import io.gramme.core.causality.WriteIdentity;
+import io.gramme.core.datatypes.OperationFormat;
+import io.gramme.core.model.DataTypeUpdate;
 import io.gramme.core.model.NodeId;
 import io.gramme.request.coordination.Reach;
 import io.gramme.request.coordination.WritePlan;
@@ -46,6 +49,7 @@ public final class CoordinatorChoice {
    */
   public static List<NodeId> candidates(
       WritePlan plan, NodeId self, String fastest, Set<NodeId> sameZone, Reach reach) {
+    if (needsFixedCoordinator(plan)) return fixed(plan, self, fastest, reach);
     List<NodeId> candidates = new ArrayList<>(plan.primaries().size() + plan.fallbacks().size());
     int first = 0;
     int nearest = 0;
@@ -72,6 +76,28 @@ public final class CoordinatorChoice {
         : candidates;
   }
 
+  /**
+   * A browser can send an increment with a final time twice, to any nodes. Only the replica that
+   * has counted one copy is sure to recognize the other, by the mark that an increment has only
+   * beside a remove.
+   */
+  private static boolean needsFixedCoordinator(WritePlan plan) {
+    return plan.identity().attempt() == WriteIdentity.Attempt.CORRECTED
+        && plan.payload() instanceof DataTypeUpdate update
+        && !update.isRepeatable()
+        && OperationFormat.decode(update).isRemoving();
+  }
+
+  /** The choice depends only on the request and the ring, so it is the same for all copies. */
+  private static List<NodeId> fixed(WritePlan plan, NodeId self, String fastest, Reach reach) {
+    NodeId only =
+        plan.primaries().stream()
+            .filter(it -> it.value().equals(fastest))
+            .findAny()
+            .orElse(plan.primaries().get(0));
+    return isReachable(only, self, reach) || reach.suspects(only) ? List.of(only) : List.of();
+  }
+
   /** The reason for which a candidate is preferred, as text for the client. */
   public static String reason(
       WritePlan plan,
@@ -80,6 +106,7 @@ public final class CoordinatorChoice {
       Set<NodeId> sameZone,
       Reach reach,
       NodeId candidate) {
+    if (needsFixedCoordinator(plan)) return "the only primary that may count this increment";
     if (reach.suspects(candidate)) return "a suspected primary, because no other node is left";
     if (!plan.primaries().contains(candidate)) return "a fallback, because no primary is reachable";
     if (candidate.value().equals(fastest))

@@ -2,9 +2,16 @@ package io.gramme.request.coordination.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.VersionVector;
+import io.gramme.core.causality.WriteIdentity;
+import io.gramme.core.datatypes.Field;
+import io.gramme.core.datatypes.Operation;
+import io.gramme.core.datatypes.OperationFormat;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.DataType;
 import io.gramme.core.model.Durability;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
@@ -12,7 +19,10 @@ import io.gramme.core.model.Value;
 import io.gramme.request.coordination.Reach;
 import io.gramme.request.coordination.WritePlan;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class CoordinatorChoiceTest {
@@ -41,6 +51,23 @@ class CoordinatorChoiceTest {
   void prefersLocalPrimaryThenListOrder() {
     assertThat(choose(CAT, "", ALL)).containsExactly(CAT, ANN, BOB, DAN, EVE);
     assertThat(choose(ANN, "", ALL)).containsExactly(ANN, BOB, CAT, DAN, EVE);
+  }
+
+  @Test
+  void givesAllCopiesOfIncrementWithFinalTimeToOnePrimary() {
+    WritePlan save = correctedIncrement(Set.of(Field.of(Blob.utf8("nonce"), DataType.FLAG)));
+
+    for (NodeId origin : ALL) {
+      assertThat(CoordinatorChoice.candidates(save, origin, "bob", ALL)).containsExactly(BOB);
+      assertThat(CoordinatorChoice.candidates(save, origin, "", ALL)).containsExactly(ANN);
+    }
+    assertThat(CoordinatorChoice.candidates(save, CAT, "bob", Set.of(ANN, CAT, DAN))).isEmpty();
+  }
+
+  /** It has no mark, so a fixed coordinator would only make it fail more often. */
+  @Test
+  void offersIncrementWithoutRemoveToAllCandidates() {
+    assertThat(CoordinatorChoice.candidates(correctedIncrement(Set.of()), CAT, "", ALL)).hasSize(5);
   }
 
   @Test
@@ -98,5 +125,14 @@ class CoordinatorChoiceTest {
 
   private static List<NodeId> choose(NodeId self, String fastest, Set<NodeId> reachable) {
     return CoordinatorChoice.candidates(PLAN, self, fastest, reachable);
+  }
+
+  private static WritePlan correctedIncrement(Set<Field> removed) {
+    Map<Field, Operation> tea =
+        Map.of(Field.of(Blob.utf8("tea"), DataType.COUNTER), new Operation.Increment(2));
+    return PLAN.identified(
+        new WriteIdentity(new HybridTime(7), 1, WriteIdentity.Attempt.CORRECTED),
+        OperationFormat.encode(
+            DataType.MAP, new Operation.UpdateMap(new TreeMap<>(tea), new TreeSet<>(removed))));
   }
 }
