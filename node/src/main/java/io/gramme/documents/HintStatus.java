@@ -32,6 +32,8 @@ public record HintStatus(
    * @param delivered the number of delivered hints since the node started
    * @param damaged the number of unreadable hints since the start of the node or of the buffer; a
    *     range repair replaces each
+   * @param refused the number of hints that the ring refuses, because this node has left and they
+   *     could bring back deleted values
    * @param isDelivering whether a delivery pass is active
    * @param lastError the error that stopped the last pass; empty if there was none
    * @param nextAttemptMillis the earliest start of the next pass, in milliseconds since 1970
@@ -42,11 +44,17 @@ public record HintStatus(
       long oldestSinceMillis,
       long delivered,
       long damaged,
+      long refused,
       boolean isDelivering,
       String lastError,
       long nextAttemptMillis) {
 
     /** A target that has never had hints. */
-    public static final Target NONE = new Target(0, 0, 0, 0, 0, false, "", 0);
+    public static final Target NONE = new Target(0, 0, 0, 0, 0, 0, false, "", 0);
+  }
+
+  /** The number of hints that the node will still deliver. */
+  public long deliverable() {
+    return hints - targets.values().stream().mapToLong(Target::refused).sum();
   }
 }

@@ -211,7 +211,9 @@ final class ActorFactory {
   }
 
   Behavior<Object> hintBuffers(
-      ActorRef<VnodeProtocol.Command> vnodes, ActorRef<Admission.Command> admission) {
+      ActorRef<VnodeProtocol.Command> vnodes,
+      ActorRef<Admission.Command> admission,
+      Fences fences) {
     return HintBuffers.create(
         new HintBuffers.Dependencies(
             node,
@@ -219,7 +221,12 @@ final class ActorFactory {
             dependencies.hints()::incarnation,
             vnodes,
             admission,
-            new HintRules(dependencies.settings().hints(), rules, this::replicasOf),
+            new HintRules(
+                dependencies.settings().hints(),
+                rules,
+                dependencies.settings().repair().tombstones().grace(),
+                this::replicasOf),
+            fences,
             dependencies.view()::publishHints));
   }
 

@@ -188,7 +188,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     var admission = start(actors.admission(), Admission.PATH);
     start(actors.compactor(dependencies.directory(), admission), "records-compactor");
     start(actors.compactor(dependencies.hints(), admission), "hints-compactor");
-    hintBuffers = startBlocking(actors.hintBuffers(vnodes, admission), HintBuffers.PATH);
+    hintBuffers = startBlocking(actors.hintBuffers(vnodes, admission, fences), HintBuffers.PATH);
     ActorRef<HintProtocol.Command> hints = hintBuffers.unsafeUpcast();
     coordinators = start(actors.coordinators(vnodes, hints), Coordinators.PATH);
     ConsensusRequests consensus = actors.consensus(context.getSystem(), coordinators);

@@ -137,6 +137,10 @@ public final class DiskFaults {
 
   /** The product has found that the data is older than a reaped delete. */
   void setAside() {
+    if (machine.isRemoved()) {
+      machine.end();
+      return;
+    }
     world.count(Event.OUTDATED_DISKS, machine.id);
     if (!mayBeOutdated)
       throw new ViolationException("I1: " + machine.id + " sets the data of its latest disk aside");

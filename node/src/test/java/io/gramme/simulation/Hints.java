@@ -8,6 +8,7 @@ import io.gramme.replica.hints.HintBuffers;
 import io.gramme.replica.hints.HintHost;
 import io.gramme.replica.hints.HintProtocol;
 import io.gramme.replica.hints.HintRules;
+import io.gramme.replica.hints.HintsView;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import io.gramme.storage.engine.StoreDamagedException;
@@ -35,6 +36,7 @@ public final class Hints implements DamageReporter {
 
   private boolean isReading;
   private boolean hasRepaired;
+  private boolean areAllRefused;
 
   Hints(NodeProcess process) {
     this.process = process;
@@ -51,10 +53,24 @@ public final class Hints implements DamageReporter {
             new ReplyTo<>(command -> process.send(process.id(), command)),
             new ReplyTo<>(this::onAdmission),
             new HintRules(
-                world.scenario.hints, world.scenario.rules, it -> machine.catalog().replicasOf(it)),
-            view -> hasRepaired = view.pendingRepairs().isEmpty());
+                world.scenario.hints,
+                world.scenario.rules,
+                world.scenario.tombstoneGrace,
+                it -> machine.catalog().replicasOf(it)),
+            process.replica.fences,
+            this::onView);
     this.buffers =
         new Mailbox<HintBuffers.Command>().start(host -> HintBuffers.create(dependencies, host));
+  }
+
+  private void onView(HintsView view) {
+    hasRepaired = view.pendingRepairs().isEmpty();
+    areAllRefused = view.hints() > 0 && view.document().deliverable() == 0;
+  }
+
+  /** Whether the node has left, and has only hints that the ring refuses. */
+  boolean areAllRefused() {
+    return areAllRefused;
   }
 
   public HintStore store() {

@@ -113,7 +113,8 @@ final class Journal {
   }
 
   private void onGossip(Runnable learning) {
-    if (world.now() >= deafUntilMillis || !world.hasFaults()) learning.run();
+    if (world.now() >= deafUntilMillis || !world.hasFaults() && !machine.isRemoved())
+      learning.run();
     else world.count(Event.LATE_GOSSIP, 1);
   }
 }

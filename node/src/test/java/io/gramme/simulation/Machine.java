@@ -101,7 +101,7 @@ public final class Machine {
 
   /** Whether all its replicas vote. */
   public boolean votes() {
-    return process.filter(it -> it.replica.votes()).isPresent();
+    return !isRemoved && process.filter(it -> it.replica.votes()).isPresent();
   }
 
   /** Whether the disk has a permit, without which no voter entry counts. */
@@ -110,7 +110,7 @@ public final class Machine {
   }
 
   public long permitId() {
-    return directory.records.permit.id();
+    return isRemoved ? ContinuityPermit.NONE : directory.records.permit.id();
   }
 
   boolean lacksVotes() {
@@ -125,13 +125,14 @@ public final class Machine {
   /** The record of a key, with the writes that wait for the disk. A damaged one counts as none. */
   public LocalRecord record(Key key) {
     byte[] place = world.decoded.placeOf(key, ring());
-    return process.isEmpty()
+    return process.isEmpty() || isRemoved
         ? writtenRecord(key)
         : decoded(place, process.get().replica.disk.writer.get(place));
   }
 
   /** The record of a key after a kill. */
   public LocalRecord writtenRecord(Key key) {
+    if (isRemoved) return LocalRecord.NONE;
     byte[] place = world.decoded.placeOf(key, ring());
     return decoded(place, directory.records.disk.get(place));
   }
@@ -146,7 +147,7 @@ public final class Machine {
   /** All hints, with the writes that wait for the disk. */
   public List<StoredCopy> hints() {
     Disk disk = directory.hints.disk;
-    if (!hasPendingHints()) return List.of();
+    if (isRemoved || !hasPendingHints()) return List.of();
     List<StoredCopy> hints = new ArrayList<>();
     Engine.EntryVisitor visitor =
         (key, value) -> {
@@ -212,7 +213,7 @@ public final class Machine {
 
   /** Ends the process, and starts another after a time. */
   public void crash(boolean losesPower, long downMillis) {
-    if (process.isEmpty()) return;
+    if (process.isEmpty() || isRemoved) return;
     world.count(losesPower ? Event.POWER_LOSSES : Event.KILLS, id);
     Loss loss = losesPower ? Loss.POWER_LOSS : Loss.KILL;
     losing(
@@ -250,13 +251,14 @@ public final class Machine {
     journal.learn(catalog);
   }
 
-  /** The machine is lost and never returns. */
-  void remove() {
+  /** The ring gives the machine up. Its data counts as lost, also if its process keeps running. */
+  void remove(boolean keepsRunning) {
     disks.losingDisk(
         Loss.LOST_DATABASE,
         () -> {
-          end();
           isRemoved = true;
+          if (keepsRunning) return;
+          end();
           directory = Directory.empty(this);
         });
   }

@@ -112,6 +112,7 @@ public final class Members {
 
   private boolean keepsMajority() {
     if (!all.get(0).catalog().hasConsistentTypes()) return true;
-    return world.scenario.replicas > 2 && all.stream().noneMatch(Machine::lacksVotes);
+    return Math.min(world.scenario.replicas, latestRing().version().members().size()) > 2
+        && all.stream().noneMatch(Machine::lacksVotes);
   }
 }

@@ -32,6 +32,7 @@ public final class Network {
   private final Timeline timeline;
   private final RandomSource random;
   private final Set<Link> cut = new HashSet<>();
+  private final Set<NodeId> isolated = new HashSet<>();
   private Conditions conditions = Conditions.GOOD;
   private long lastChangeMillis;
 
@@ -73,7 +74,9 @@ public final class Network {
   }
 
   boolean carries(NodeId from, NodeId to) {
-    return cut.isEmpty() || from.equals(to) || !cut.contains(new Link(from, to));
+    if (from.equals(to)) return true;
+    if (isolated.contains(from) || isolated.contains(to)) return false;
+    return cut.isEmpty() || !cut.contains(new Link(from, to));
   }
 
   /** Whether both nodes can send to each other. */
@@ -88,6 +91,15 @@ public final class Network {
   public void heal() {
     if (!cut.isEmpty()) lastChangeMillis = timeline.nowMillis();
     cut.clear();
+  }
+
+  /** Cuts a node off until {@link #connect}, whatever other splits begin and heal. */
+  void isolate(NodeId node) {
+    isolated.add(node);
+  }
+
+  void connect(NodeId node) {
+    isolated.remove(node);
   }
 
   public boolean isWhole() {

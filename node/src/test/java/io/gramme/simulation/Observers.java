@@ -31,7 +31,7 @@ final class Observers implements Observer {
   @Override
   public void send(NodeProcess from, NodeId to, Command command, Runnable network) {
     Runnable chain = network;
-    for (Observer each : all) {
+    for (Observer each : of(from.machine)) {
       Runnable next = chain;
       chain = () -> each.send(from, to, command, next);
     }
@@ -40,13 +40,13 @@ final class Observers implements Observer {
 
   @Override
   public void onSent(NodeProcess from, NodeId to, Command command) {
-    for (Observer each : all) each.onSent(from, to, command);
+    for (Observer each : of(from.machine)) each.onSent(from, to, command);
   }
 
   @Override
   public void serve(NodeProcess at, Command command, Consumer<Command> vnode) {
     Consumer<Command> chain = vnode;
-    for (Observer each : all) {
+    for (Observer each : of(at.machine)) {
       Consumer<Command> next = chain;
       chain = it -> each.serve(at, it, next);
     }
@@ -57,7 +57,7 @@ final class Observers implements Observer {
   public void serveHints(
       NodeProcess at, HintProtocol.Command command, Consumer<HintProtocol.Command> hints) {
     Consumer<HintProtocol.Command> chain = hints;
-    for (Observer each : all) {
+    for (Observer each : of(at.machine)) {
       Consumer<HintProtocol.Command> next = chain;
       chain = it -> each.serveHints(at, it, next);
     }
@@ -67,7 +67,7 @@ final class Observers implements Observer {
   @Override
   public Reply onResponse(NodeProcess asker, Reply reply) {
     Reply[] current = {reply};
-    besideWriter(each -> current[0] = each.onResponse(asker, current[0]));
+    besideWriter(asker.machine, each -> current[0] = each.onResponse(asker, current[0]));
     return current[0];
   }
 
@@ -78,22 +78,22 @@ final class Observers implements Observer {
 
   @Override
   public void onSubmitting(NodeProcess at) {
-    for (Observer each : all) each.onSubmitting(at);
+    for (Observer each : of(at.machine)) each.onSubmitting(at);
   }
 
   @Override
   public void onStored(Machine at, StoredCopy copy, Durability durability) {
-    besideWriter(each -> each.onStored(at, copy, durability));
+    besideWriter(at, each -> each.onStored(at, copy, durability));
   }
 
   @Override
   public void onHintRemoved(Machine at, StoredCopy hint) {
-    besideWriter(each -> each.onHintRemoved(at, hint));
+    besideWriter(at, each -> each.onHintRemoved(at, hint));
   }
 
   @Override
   public void beforeLoss(Machine machine, Loss loss) {
-    besideWriter(each -> each.beforeLoss(machine, loss));
+    besideWriter(machine, each -> each.beforeLoss(machine, loss));
   }
 
   @Override
@@ -103,7 +103,7 @@ final class Observers implements Observer {
 
   @Override
   public void onEnrolled(Machine machine) {
-    for (Observer each : all) each.onEnrolled(machine);
+    for (Observer each : of(machine)) each.onEnrolled(machine);
   }
 
   @Override
@@ -111,10 +111,15 @@ final class Observers implements Observer {
     for (Observer each : all) each.onCommit(before, next);
   }
 
+  /** No promise holds for a removed node. Only its effects on the ring count. */
+  private List<Observer> of(Machine machine) {
+    return machine.isRemoved() ? List.of() : all;
+  }
+
   /** A writer catches the exceptions of its engine and its listeners, so they are thrown later. */
-  private void besideWriter(Consumer<Observer> call) {
+  private void besideWriter(Machine at, Consumer<Observer> call) {
     try {
-      for (Observer each : all) call.accept(each);
+      for (Observer each : of(at)) call.accept(each);
     } catch (RuntimeException e) {
       timeline.after(
           0,

@@ -37,6 +37,9 @@ public final class Operator {
   private final Members members;
   private final RandomSource random;
 
+  /** These stored no partition, so their leave has not waited for their hints. The plan warns. */
+  private final Set<NodeId> leftWithoutTransfer = new HashSet<>();
+
   Operator(World world) {
     this.world = world;
     this.members = world.members;
@@ -111,6 +114,7 @@ public final class Operator {
               .orElseGet(() -> members.add(member.id(), ring, author.catalog()));
       joining.startToJoin(ring, author.catalog());
     }
+    if (change.isBelowN()) world.count(Event.RINGS_BELOW_N, 1);
     world.observers.onCommit(ring, next);
     if (world.hasFaults() && random.chance(700)) delayGossip(next);
     author.journal.learn(next);
@@ -148,6 +152,11 @@ public final class Operator {
     world.timeline.after(RETIRE_EVERY_MILLIS, this::retireLeftNodes);
     for (Machine each : members.all()) {
       if (!each.isInService() || each.isParticipant() || !members.areSettled()) continue;
+      if (each.process().filter(it -> it.hints.areAllRefused()).isPresent()) {
+        if (leftWithoutTransfer.contains(each.id)) each.remove(false);
+        else each.retire();
+        continue;
+      }
       boolean isEmpty = !each.directory.records.disk.hasCopies() && !each.hasPendingHints();
       if (isEmpty && each.process().filter(NodeProcess::isWriting).isEmpty()) each.retire();
     }
@@ -193,7 +202,10 @@ public final class Operator {
     void add() {
       if (old.isEmpty()) return;
       int fewest = world.kinds.stream().mapToInt(Clients::minMembers).max().orElse(1);
-      int spare = next.size() - Math.max(fewest, world.scenario.replicas);
+      int replicas = world.scenario.replicas;
+      // The plan objects to fewer members, and to a removal by force below N.
+      boolean mayShrink = world.scenario.shrinksBelowN && removed.isEmpty() && replicas > 2;
+      int spare = next.size() - Math.max(fewest, mayShrink ? replicas - 1 : replicas);
       if (spare > 0 && (candidates.isEmpty() || random.chance(400 * spare))) {
         world.count(Event.LEAVES, leave());
       } else if (!candidates.isEmpty() && random.chance(400)) {
@@ -203,6 +215,10 @@ public final class Operator {
         successors.put(replaced, join());
         world.count(Event.REPLACEMENTS, replaced);
       }
+    }
+
+    private boolean isBelowN() {
+      return world.scenario.shrinksBelowN && next.size() < world.scenario.replicas;
     }
 
     private NodeId join() {
@@ -215,12 +231,16 @@ public final class Operator {
       NodeId id = old.remove(0);
       next.remove(member(id));
       members.get(id).disks.onLeft();
+      if (author.ring().votingPartitionsOf(id).isEmpty()) leftWithoutTransfer.add(id);
+      else leftWithoutTransfer.remove(id);
       if (!id.equals(author.id)
+          && !isBelowN()
           && removed.isEmpty()
           && members.tolerateLoss()
           && random.chance(250)) {
         world.count(Event.REMOVALS_BY_FORCE, id);
-        members.get(id).remove();
+        if (world.scenario.keepsRemovedNodes) new RemovedNode(members.get(id), world).begin();
+        else members.get(id).remove(false);
         removed.add(id);
       }
       return id;

@@ -111,7 +111,7 @@ public final class PeerView implements OwnDisk, ReapMarks.Disk {
     long now = world.now();
     List<Machine> answering = new ArrayList<>();
     for (Machine peer : world.members.all())
-      if (peer != machine && machine.address.finds(peer)) answering.add(peer);
+      if (peer != machine && !peer.isRemoved() && machine.address.finds(peer)) answering.add(peer);
     machine.address.exchange(answering);
     if (!compareDisks(answering)) return;
     for (Machine peer : world.members.all()) {

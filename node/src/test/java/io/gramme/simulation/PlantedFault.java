@@ -20,6 +20,8 @@ public enum PlantedFault {
   REAP_WITH_HINTS_OUTSTANDING,
   /** A tombstone is reaped without confirmation from the replicas. */
   REAP_UNCONFIRMED,
+  /** A replica merges the records and hints of a node that the ring has removed. */
+  FORMER_MEMBER_PASSES_FENCE,
   /** No node stores hints. */
   NO_FALLBACKS,
   /** A merge of a value and a concurrent delete keeps only the value. */

@@ -64,7 +64,14 @@ final class Repair implements RunningSessions.Ports<SessionRunner> {
   public SessionRunner start(long number, ReplicaPair pair, SessionRound.Bounds bounds) {
     var request =
         new SessionRunner.Request(
-            number, pair, bounds, replies, TIMEOUT, new Semaphore(1), it -> onEnded(number, it));
+            number,
+            pair,
+            bounds,
+            replies,
+            TIMEOUT,
+            new Semaphore(1),
+            sessions::senderStamp,
+            it -> onEnded(number, it));
     SessionRunner runner = new SessionRunner(new ProcessHost(process), request);
     runner.begin();
     return runner;

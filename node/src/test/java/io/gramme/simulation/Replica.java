@@ -61,7 +61,7 @@ public final class Replica implements DamageReporter {
   private final Database database;
   private final LogResponder responder;
   private final LogUpkeep upkeep;
-  private final Fences fences = new Fences();
+  final Fences fences = new Fences();
   private final List<Store> stores = new ArrayList<>();
   private final List<Consumer<Command>> vnodes = new ArrayList<>();
   private boolean isServing;
@@ -192,7 +192,11 @@ public final class Replica implements DamageReporter {
     world.note(() -> machine.id + " finds damage");
     world.disturbances.add();
     database.apply(loss);
-    world.timeline.after(0, () -> machine.losing(Loss.REMOVED_ENTRY, () -> {}));
+    world.timeline.after(
+        0,
+        () -> {
+          if (!machine.isRemoved()) machine.losing(Loss.REMOVED_ENTRY, () -> {});
+        });
   }
 
   void voteAtOnce() {

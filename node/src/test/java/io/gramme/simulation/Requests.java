@@ -171,7 +171,7 @@ final class Requests implements ConsensusHost, RequestActors<Requests.Actor> {
 
   @Override
   public void tell(Actor actor, RequestEvent event) {
-    process.enqueue(() -> process.step(() -> actor.runner.on(event)));
+    process.enqueue(() -> process.step(() -> actor.on(event)));
   }
 
   @Override
@@ -189,6 +189,11 @@ final class Requests implements ConsensusHost, RequestActors<Requests.Actor> {
     /** The latest start of each timer. */
     private final Map<Object, Object> timers = new HashMap<>();
 
+    /** Clients have left a removed node. */
+    private void on(RequestEvent event) {
+      if (!process.machine.isRemoved()) runner.on(event);
+    }
+
     @Override
     public void enqueue(RequestEvent.Input event) {
       tell(this, event);
@@ -201,7 +206,7 @@ final class Requests implements ConsensusHost, RequestActors<Requests.Actor> {
       process.after(
           delay,
           () -> {
-            if (timers.remove(key, start)) runner.on(event);
+            if (timers.remove(key, start)) on(event);
           });
     }
 

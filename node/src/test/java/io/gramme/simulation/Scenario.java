@@ -57,6 +57,12 @@ public final class Scenario {
   /** Whether a further disk may be lost before the votes of the last one are replaced. */
   public boolean losesMajorities;
 
+  /** Whether a node keeps running after its removal by force. */
+  public boolean keepsRemovedNodes;
+
+  /** Whether the ring may have one member fewer than N. */
+  public boolean shrinksBelowN;
+
   /** The network while faults happen, and during a {@link Fault#STORM}. */
   public Network.Conditions network = Network.Conditions.GOOD;
 
@@ -128,6 +134,8 @@ public final class Scenario {
     voters = new Voters.Limits(random.between(1, 2), random.any(List.of(1L, 5L, 1L << 20)));
     if (seed % 4 == 1) faults.add(Fault.BOOT_WITH_WRONG_CLOCK);
     fetchesRecords = seed % 2 == 0;
+    keepsRemovedNodes = seed % 7 < 4;
+    shrinksBelowN = seed % 5 == 0;
     pageBytes = seed % 4 == 0 ? 300 : 1 << 18;
   }
 
@@ -164,6 +172,9 @@ public final class Scenario {
 
   public Scenario planting(PlantedFault fault) {
     planted = fault;
+    shrinksBelowN &= fault == PlantedFault.NONE;
+    if (fault != PlantedFault.NONE)
+      keepsRemovedNodes = fault == PlantedFault.FORMER_MEMBER_PASSES_FENCE;
     return this;
   }
 

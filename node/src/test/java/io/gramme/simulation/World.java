@@ -114,6 +114,10 @@ public final class World {
         "the clients do not finish",
         () -> kinds.stream().allMatch(Clients::isDone));
     nemesis.end();
+    await(
+        MAX_WORK_MILLIS,
+        "a removed node does not return",
+        () -> members.all().stream().noneMatch(it -> it.isRemoved() && it.process().isPresent()));
     kinds.forEach(Clients::check);
   }
 

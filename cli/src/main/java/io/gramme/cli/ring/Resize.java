@@ -245,7 +245,7 @@ final class Resize {
           participants.stream().filter(it -> it.id().equals(id)).findAny();
       if (participant.filter(it -> !it.isReachable()).isPresent()) continue;
       HintStatus status = read(departing.get(id), "/admin/hints", HintStatus.class);
-      if (!status.isCounted() || status.hints() > 0) ids.add(id);
+      if (!status.isCounted() || status.deliverable() > 0) ids.add(id);
       else if (participant.isEmpty()) departing.remove(id);
     }
     return ids;

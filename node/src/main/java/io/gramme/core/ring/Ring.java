@@ -26,6 +26,11 @@ import java.util.stream.IntStream;
  */
 public final class Ring {
 
+  /** The stamp of participants that a node outside the ring has. It is the lowest. */
+  public static final long OUTSIDE = 1L << 62;
+
+  private static final int BITS_OF_LEAVING_NODES = 16;
+
   /** The parts that transfer marks do not change. */
   private record Base(
       RingVersion version,
@@ -172,6 +177,26 @@ public final class Ring {
    */
   public long stamp(int partition) {
     return version().epoch() << 2 | stage(partition).ordinal();
+  }
+
+  /** Whether the ring stamp of a partition is from a later version than this. */
+  public boolean isBefore(long stamp) {
+    return version().epoch() < stamp >> 2;
+  }
+
+  /**
+   * The stamp of the participants, which grows whenever a node stops being one. It is above all
+   * stamps of partitions, so that messages have one field for both, and the fences of 0.4.0 accept
+   * it.
+   */
+  public long participantsStamp() {
+    int leaving = participants.size() - version().members().size();
+    return OUTSIDE + (version().epoch() << BITS_OF_LEAVING_NODES) - leaving;
+  }
+
+  /** The stamp with which a node sends its records and hints in the background. */
+  public long senderStamp(NodeId node) {
+    return participants.contains(node) ? participantsStamp() : OUTSIDE;
   }
 
   /**
@@ -329,6 +354,13 @@ public final class Ring {
   /** Whether a node is no longer a member, but participates until its partitions have settled. */
   public boolean isLeaving(NodeId node) {
     return participants.contains(node) && !isMember(node);
+  }
+
+  /** Whether a node is outside the ring, or if only fences are left of its leave. */
+  public boolean isDeparting(NodeId node) {
+    if (!isLeaving(node)) return !isMember(node);
+    return IntStream.range(0, stages.length)
+        .noneMatch(p -> stages[p] == Stage.PENDING && isPrimary(node, p, version().replicas()));
   }
 
   /**

@@ -244,6 +244,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
             replies,
             dependencies.settings().timeout(),
             turns,
+            sessions::senderStamp,
             outcome -> self.tell(new SessionEnded(number, outcome)));
     var vnodes =
         Map.of(node.id(), dependencies.vnodes(), pair.peer(), peerVnodes.on(pair.peer(), peers));

@@ -83,6 +83,7 @@ public final class RunningSessions<S> {
   private Optional<BucketCatalog> catalog = Optional.empty();
   private Optional<RingId> ringId = Optional.empty();
   private boolean isInRing;
+  private volatile long senderStamp = Ring.OUTSIDE;
   private RaisedReplicas raised = RaisedReplicas.NONE;
   private int ticksUntilRepeat;
   private long lastSession;
@@ -105,6 +106,7 @@ public final class RunningSessions<S> {
   /** The ring was read from disk, or has changed. */
   public void onRing(Ring ring) {
     ringId = Optional.of(ring.id());
+    senderStamp = ring.senderStamp(dependencies.self());
     isInRing = ring.participants().contains(dependencies.self());
     scheduler
         .onRing(ring, now(), dependencies.random())
@@ -113,6 +115,11 @@ public final class RunningSessions<S> {
     hasChanged = true;
     comparisons.replyToEnded();
     beginDue();
+  }
+
+  /** The stamp with which the sessions send records now. Any thread may call it. */
+  public long senderStamp() {
+    return senderStamp;
   }
 
   /** The reachable peers have changed. */

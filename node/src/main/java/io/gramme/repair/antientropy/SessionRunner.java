@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Runs one {@link SessionRound} with its messages, timers and deadlines. Not thread-safe. */
@@ -49,6 +50,7 @@ public final class SessionRunner {
    * @param replies ref to which both replicas reply; all sessions of a node share it
    * @param timeout time after which a question is repeated
    * @param turns limits the sessions of a node that hold large records
+   * @param senderStamp returns the current stamp for the records of this node
    * @param ended receives the outcome
    */
   public record Request(
@@ -58,6 +60,7 @@ public final class SessionRunner {
       ActorRef<Reply> replies,
       Duration timeout,
       Semaphore turns,
+      LongSupplier senderStamp,
       Consumer<SessionOutcome> ended) {}
 
   private final Host host;
@@ -146,7 +149,13 @@ public final class SessionRunner {
     long deadline = host.deadline(request.timeout().multipliedBy(2));
     host.send(
         to,
-        command(question, requestNumber, request.pair().partition(), deadline, request.replies()));
+        command(
+            question,
+            requestNumber,
+            request.pair().partition(),
+            request.senderStamp().getAsLong(),
+            deadline,
+            request.replies()));
   }
 
   /** The message that asks a vnode a question. */
@@ -154,6 +163,7 @@ public final class SessionRunner {
       Question question,
       long requestNumber,
       int partition,
+      long senderStamp,
       long deadline,
       ActorRef<Reply> replies) {
     if (question instanceof OfBranches ask)
@@ -182,6 +192,7 @@ public final class SessionRunner {
       return new VnodeProtocol.Merge(
           requestNumber,
           partition,
+          senderStamp,
           ask.key(),
           ask.siblings(),
           ask.policy(),

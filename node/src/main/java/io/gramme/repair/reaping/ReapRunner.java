@@ -205,7 +205,11 @@ final class ReapRunner {
     public void countHints(NodeId member) {
       var count =
           new HintProtocol.CountHints(
-              page.number(), page.partition(), deadline(), request.refs().counts());
+              page.number(),
+              page.partition(),
+              request.ring().participantsStamp(),
+              deadline(),
+              request.refs().counts());
       request.members().hints().accept(member, count);
     }
 

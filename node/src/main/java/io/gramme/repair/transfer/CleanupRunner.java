@@ -231,14 +231,19 @@ public final class CleanupRunner implements Worker, CleanupEffect.Shell {
   public void push(long call, NodeId replica, RecordCopy copy) {
     attempts.onSent(request(call), copy.key(), replica);
     Current checked = current.orElseThrow();
-    // With the stamp, a replica that has passed the partition on rejects the record.
+    // With the stamp, a replica that has passed the partition on rejects the record. That of the
+    // partition does not change when a leave ends.
+    long stamp =
+        checked.ring().isMember(self)
+            ? checked.ring().stamp(checked.partition())
+            : checked.ring().senderStamp(self);
     send(
         replica,
         call,
         new VnodeProtocol.Merge(
             request(call),
             checked.partition(),
-            checked.ring().stamp(checked.partition()),
+            stamp,
             copy.key(),
             copy.siblings(),
             copy.policy(),

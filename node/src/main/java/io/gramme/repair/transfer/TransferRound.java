@@ -15,6 +15,7 @@ import io.gramme.repair.transfer.TransferEffect.ReleaseFetch;
 import io.gramme.repair.transfer.TransferEffect.Save;
 import io.gramme.repair.transfer.TransferEffect.StopFetching;
 import io.gramme.replica.vnode.protocol.TransferProtocol.Fenced;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Refused;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import io.gramme.replica.vnode.protocol.VoteProtocol.HighestPromise;
@@ -74,7 +75,12 @@ sealed interface TransferRound {
    * even if this node does not know the type yet.
    */
   default Step<TransferRound, TransferEffect> onFenceReply(Reply reply) {
-    if (reply instanceof Refused refused) return onNotFenced(reply.from(), refused.why().name());
+    if (reply instanceof Refused refused)
+      return onNotFenced(
+          reply.from(),
+          refused.why() == Reason.HINTS_FULL
+              ? "it delivers its hints before it leaves"
+              : refused.why().name());
     if (reply instanceof HighestPromise)
       return onConsistentType().and(round -> round.onFenced(reply.from()));
     return reply instanceof Fenced ? onFenced(reply.from()) : Step.to(this);

@@ -59,4 +59,9 @@ final class HintBudget {
   synchronized long bytes() {
     return bytes;
   }
+
+  /** Whether no hint is stored, being written, or requested. */
+  synchronized boolean isEmpty() {
+    return hintsPerPartition.isEmpty();
+  }
 }

@@ -23,6 +23,8 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The actor that stores and delivers the hints of one target. No other component writes them.
@@ -72,6 +74,8 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
       HintBudget budget,
       HintUsage usage,
       ActorRef<HintBuffers.Command> ref) {}
+
+  private static final Logger LOG = LoggerFactory.getLogger(HintBuffer.class);
 
   private final HintBuffers.Dependencies dependencies;
   private final ThisNode node;
@@ -263,9 +267,16 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
             usage.hints() == 0 ? 0 : delivery.oldestMillis(),
             delivered,
             targetHints.damaged().found(),
+            delivery.refused().count(),
             delivery.isDelivering(),
             delivery.lastError(),
             delivery.nextAttemptMillis());
+    if (view.refused() > published.refused())
+      LOG.warn(
+          "Hints for {}: {}. Their writes may be missing in the ring. Keys: {}",
+          target,
+          delivery.refused().text(),
+          delivery.refused().keys());
     if (!view.equals(published)) ref.tell(new HintBuffers.TargetChanged(target, view));
     published = view;
     return this;

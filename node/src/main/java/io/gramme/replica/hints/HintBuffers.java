@@ -15,6 +15,7 @@ import io.gramme.replica.hints.HintProtocol.RequireRepair;
 import io.gramme.replica.hints.HintProtocol.StoreHint;
 import io.gramme.replica.hints.HintRules.ClusterView;
 import io.gramme.replica.hints.RangeRepairPlan.Range;
+import io.gramme.replica.vnode.Fences;
 import io.gramme.replica.vnode.RecordRules.Change;
 import io.gramme.replica.vnode.ThisNode;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
@@ -106,6 +107,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
    * @param incarnation supplies the current incarnation of the hint database, which changes after a
    *     failed write
    * @param vnodes the vnodes of this node
+   * @param fences adopt each ring before this actor receives it
    * @param view receives each change of the state that operators see
    */
   public record Dependencies(
@@ -115,6 +117,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
       ActorRef<VnodeProtocol.Command> vnodes,
       ActorRef<Admission.Command> admission,
       HintRules rules,
+      Fences fences,
       Consumer<HintsView> view) {}
 
   private final Dependencies dependencies;
@@ -220,7 +223,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
   }
 
   private void onStoreHint(StoreHint storeHint) {
-    Optional<Reason> reason = refusal(storeHint.target(), storeHint.partition());
+    Optional<Reason> reason = refusal(storeHint.target(), storeHint.partition(), storeHint.stamp());
     if (reason.isPresent()) {
       refuse(storeHint.request(), storeHint.replyTo(), reason.get());
       return;
@@ -230,7 +233,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
   }
 
   private void onCreateHintedVersion(CreateHintedVersion create) {
-    Optional<Reason> reason = refusal(create.target(), create.partition());
+    Optional<Reason> reason = refusal(create.target(), create.partition(), VnodeProtocol.UNFENCED);
     if (reason.isPresent()) {
       refuse(create.request(), create.replyTo(), reason.get());
       return;
@@ -240,10 +243,13 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
   }
 
   /** The reason why this node stores no hint for a target; empty if it does. */
-  private Optional<Reason> refusal(NodeId target, int partition) {
+  private Optional<Reason> refusal(NodeId target, int partition, long stamp) {
     if (ring.isEmpty() || !uncounted.isEmpty()) return Optional.of(Reason.OVERLOADED);
     boolean isInRing = partition >= 0 && partition < ring.get().partitions();
     if (!isInRing) return Optional.of(Reason.NO_SUCH_PARTITION);
+    if (!dependencies.fences().acceptsHint(partition, stamp))
+      return Optional.of(Reason.RING_CHANGED);
+    if (!cluster.orElseThrow().takesHint(stamp)) return Optional.of(Reason.OVERLOADED);
     return hasRoomFor(target, ring.get()) ? Optional.empty() : Optional.of(Reason.HINTS_FULL);
   }
 
@@ -301,14 +307,16 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
 
   /**
    * Does not respond while hints of earlier starts are uncounted, because the count would be too
-   * low.
+   * low. Nor while this node takes a former member for a participant.
    */
   private void onCountHints(CountHints count) {
     if (node.isPast(count.deadlineMillis())) {
       node.stats().count(Metric.EXPIRED_REQUESTS_DROPPED);
       return;
     }
-    if (!isCounted()) return;
+    Optional<Ring> current = ring.filter(it -> it.participantsStamp() >= count.participantsStamp());
+    if (!isCounted() || current.isEmpty()) return;
+    dependencies.fences().excludeFormerMembers(current.get(), count.partition());
     long hints = budget.hintsIn(count.partition());
     count.replyTo().tell(new HintsCounted(count.request(), node.id(), hints));
   }
@@ -384,6 +392,9 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
   private Behavior<Command> onTickDue(TickDue message) {
     long nowMillis = host.steadyMillis();
     cluster.ifPresent(view -> rangeRepairs.onTick(view, nowMillis));
+    cluster
+        .filter(it -> it.isDeparting() && isCounted() && budget.isEmpty())
+        .ifPresent(it -> dependencies.fences().onHintsDelivered(it.ring().id()));
     sendToBuffers();
     HintsView view =
         new HintsView(
@@ -406,7 +417,12 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
   private void updateCluster() {
     Set<NodeId> reachable = new HashSet<>(peers.reachable());
     reachable.add(node.id());
-    cluster = ring.map(known -> new ClusterView(known, reachable));
+    cluster =
+        ring.map(
+            known ->
+                cluster
+                    .map(it -> it.with(known, reachable))
+                    .orElseGet(() -> new ClusterView(node.id(), known, reachable)));
   }
 
   private ActorRef<HintBuffer.Command> buffer(NodeId target) {

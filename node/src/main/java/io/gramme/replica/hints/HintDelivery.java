@@ -81,6 +81,8 @@ public final class HintDelivery implements DeliveryEffect.Shell {
   private long nextAttemptMillis;
   private long oldestMillis;
   private long oldestOfPass;
+  private RefusedHints refused = RefusedHints.NONE;
+  private RefusedHints refusedOfPass = RefusedHints.NONE;
 
   /**
    * @param oldestMillis the earliest time at which a hint may have been stored
@@ -114,6 +116,8 @@ public final class HintDelivery implements DeliveryEffect.Shell {
     boolean hasOpportunity =
         view.isEmpty()
             || currentView.reaches(target) && !view.get().reaches(target)
+            || currentView.isDeparting() != view.get().isDeparting()
+            || currentView.ring().participantsStamp() != view.get().ring().participantsStamp()
             || !currentView.ring().id().equals(view.get().ring().id());
     view = Optional.of(currentView);
     if (hasOpportunity) {
@@ -139,6 +143,7 @@ public final class HintDelivery implements DeliveryEffect.Shell {
             && rules.mayDeliver(target, oldestMillis, view.get(), ports.wallMillis());
     if (!isDue) return;
     oldestOfPass = ports.wallMillis();
+    refusedOfPass = RefusedHints.NONE;
     var settings = rules.settings();
     Bounds bounds =
         new Bounds(settings.window(), settings.windowBytes(), settings.timeout().toMillis());
@@ -158,8 +163,21 @@ public final class HintDelivery implements DeliveryEffect.Shell {
   public void onReply(VnodeProtocol.Reply reply) {
     attempts.onReply(reply);
     if (reply instanceof VnodeProtocol.Stored) apply(round.onStored(reply.request()));
-    if (reply instanceof VnodeProtocol.Refused refused)
-      apply(round.onRefused(refused.request(), refused.why()));
+    if (reply instanceof VnodeProtocol.Refused it) onRefused(it);
+  }
+
+  private void onRefused(VnodeProtocol.Refused reply) {
+    if (reply.why() == VnodeProtocol.Reason.RING_CHANGED
+        && isOutside()
+        && round instanceof DeliveryRound.Delivering pass)
+      pass.window()
+          .unstored(reply.request())
+          .ifPresent(it -> refusedOfPass = refusedOfPass.with(it.hint().position().key()));
+    apply(round.onRefused(reply.request(), reply.why()));
+  }
+
+  private boolean isOutside() {
+    return view.filter(ClusterView::isOutside).isPresent();
   }
 
   /** The write that records a range repair ended. */
@@ -171,8 +189,14 @@ public final class HintDelivery implements DeliveryEffect.Shell {
     return !(round instanceof Finished);
   }
 
-  /** The error that stopped the last pass; empty if there was none. */
+  /** The hints that the ring has refused in the last complete pass, because this node has left. */
+  RefusedHints refused() {
+    return isOutside() ? refused : RefusedHints.NONE;
+  }
+
+  /** Why the last pass has left hints; empty if it had no error. */
   String lastError() {
+    if (refused().count() > 0) return refused.text();
     return round instanceof Finished finished
         ? finished.stopReason().detail()
         : ((DeliveryRound.Delivering) round).stopReason().detail();
@@ -197,7 +221,10 @@ public final class HintDelivery implements DeliveryEffect.Shell {
     Ending ending = finished.stopReason().ending();
     plan =
         plan.onEnded(ending, finished.progress().confirmed(), ports.steadyMillis(), ports.chance());
-    if (ending == Ending.COMPLETE) oldestMillis = oldestOfPass;
+    if (ending == Ending.COMPLETE) {
+      oldestMillis = oldestOfPass;
+      refused = refusedOfPass;
+    }
     // A pass that ends early has met a fault of the recipient, and none of a key.
     List<Failure> failures = attempts.end();
     failingKeys.onPass(
@@ -238,6 +265,7 @@ public final class HintDelivery implements DeliveryEffect.Shell {
         new VnodeProtocol.Merge(
             request,
             hint.position().partition(),
+            rules.stamp(hint.hint(), view.orElseThrow(), ports.wallMillis()),
             hint.position().key(),
             hint.hint().record().siblings(),
             rules.policy(hint.position().key(), hint.hint()),

@@ -29,12 +29,14 @@ public interface HintProtocol {
    * Stores siblings for a target, merged with its existing hint for the key. The response is {@link
    * VnodeProtocol.Stored} or {@link VnodeProtocol.Refused}.
    *
+   * @param stamp the ring stamp of the write; {@link VnodeProtocol#UNFENCED} up to 0.4.0
    * @param siblings all siblings that the sender stores for the key, never a part of them
    */
   record StoreHint(
       long request,
       NodeId target,
       int partition,
+      long stamp,
       Key key,
       Siblings siblings,
       ReplicationPolicy policy,
@@ -81,9 +83,18 @@ public interface HintProtocol {
       ActorRef<VnodeProtocol.Reply> replyTo)
       implements Command, WireMessage {}
 
-  /** Counts the hints of all targets in a partition. */
+  /**
+   * Counts the hints of all targets in a partition, and takes no more from former members.
+   *
+   * @param participantsStamp of the sender's ring; 0 up to 0.4.0. A node with a lower one does not
+   *     respond
+   */
   record CountHints(
-      long request, int partition, long deadlineMillis, ActorRef<HintsCounted> replyTo)
+      long request,
+      int partition,
+      long participantsStamp,
+      long deadlineMillis,
+      ActorRef<HintsCounted> replyTo)
       implements Command, WireMessage {}
 
   /** The number of hints that are stored or being written. */

@@ -17,10 +17,12 @@ import io.gramme.core.ring.Ring;
 import io.gramme.replica.hints.RangeRepairPlan.Range;
 import io.gramme.replica.vnode.RecordRules;
 import io.gramme.replica.vnode.RecordRules.VersionSource;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.MergeCause;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import io.gramme.storage.records.DamagedHint;
 import io.gramme.storage.records.HintStore.Hint;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -34,10 +36,14 @@ import java.util.stream.IntStream;
  *
  * @param settings the limits of hints
  * @param records the decisions about the record in a hint
+ * @param grace the age below which no tombstone is reaped
  * @param bucketReplicas the current {@code n_val} of each bucket; 1 while it is unknown
  */
 public record HintRules(
-    HintSettings settings, RecordRules records, ToIntFunction<Bucket> bucketReplicas) {
+    HintSettings settings,
+    RecordRules records,
+    Duration grace,
+    ToIntFunction<Bucket> bucketReplicas) {
 
   /** The assumed overhead of a hint, and of each version in it. */
   private static final long BYTES_OF_FRAME = 64;
@@ -48,15 +54,39 @@ public record HintRules(
    * The ring and the reachable nodes, as this node sees them.
    *
    * @param reachable the reachable nodes, with this node
+   * @param senderStamp of the last ring in which this start of the node has participated
    */
-  public record ClusterView(Ring ring, Set<NodeId> reachable) {
+  public record ClusterView(NodeId self, Ring ring, Set<NodeId> reachable, long senderStamp) {
 
     public ClusterView {
       reachable = Set.copyOf(reachable);
     }
 
+    ClusterView(NodeId self, Ring ring, Set<NodeId> reachable) {
+      this(self, ring, reachable, ring.senderStamp(self));
+    }
+
+    /** The next view. A node that has left keeps its last stamp. */
+    ClusterView with(Ring next, Set<NodeId> nowReachable) {
+      return new ClusterView(
+          self, next, nowReachable, Math.max(senderStamp, next.senderStamp(self)));
+    }
+
     boolean reaches(NodeId node) {
       return reachable.contains(node);
+    }
+
+    boolean isDeparting() {
+      return ring.isDeparting(self);
+    }
+
+    boolean isOutside() {
+      return !ring.participants().contains(self);
+    }
+
+    /** A node that joins is outside of its own ring, until it has the later one of the write. */
+    boolean takesHint(long stamp) {
+      return !isDeparting() || stamp != VnodeProtocol.UNFENCED && ring.isBefore(stamp);
     }
   }
 
@@ -85,9 +115,11 @@ public record HintRules(
     record AskForLaterTime(HybridTime stored) implements Decision {}
   }
 
-  /** The rules for buckets whose {@code n_val} never rises. */
+  /**
+   * The rules for buckets whose {@code n_val} never rises, and tombstones without a grace period.
+   */
   public HintRules(HintSettings settings, RecordRules records) {
-    this(settings, records, bucket -> 1);
+    this(settings, records, Duration.ZERO, bucket -> 1);
   }
 
   /** The hint that stands for "no hint". */
@@ -134,8 +166,9 @@ public record HintRules(
   }
 
   /**
-   * The reachable node that receives a hint. This is the target. If the hint is old, or the target
-   * is no longer a primary or has passed the partition on, it is the first other reachable replica.
+   * The reachable node that receives a hint. This is the target. If the hint is old, this node
+   * departs, or the target is no longer a primary or has passed the partition on, it is the first
+   * other reachable replica.
    *
    * @param nowMillis the wall clock
    */
@@ -149,7 +182,8 @@ public record HintRules(
         ring.participants().contains(target)
             && ring.takesHandoff(target, position.partition(), replicas);
     if (isPrimary && view.reaches(target)) return Optional.of(new Recipient(target, isRaised));
-    if (isPrimary && !isOld(hint.sinceMillis(), nowMillis)) return Optional.empty();
+    if (isPrimary && !isOld(hint.sinceMillis(), nowMillis) && !view.isDeparting())
+      return Optional.empty();
     return ring.replicaNodes(position.partition(), replicas).stream()
         .filter(node -> !node.equals(target) && view.reaches(node))
         .filter(node -> ring.takesHandoff(node, position.partition(), replicas))
@@ -172,7 +206,28 @@ public record HintRules(
    * @param nowMillis the wall clock
    */
   public boolean mayDeliver(NodeId target, long oldestMillis, ClusterView view, long nowMillis) {
-    return view.reaches(target) || !isParticipant(target, view) || isOld(oldestMillis, nowMillis);
+    return view.reaches(target)
+        || !isParticipant(target, view)
+        || isOld(oldestMillis, nowMillis)
+        || view.isDeparting();
+  }
+
+  /**
+   * The stamp with which a hint is delivered. Replicas reject that of a former member once they
+   * reap without it. A hint that is too young for a reaped delete needs none.
+   *
+   * @param nowMillis the wall clock. If it is behind, the deadline of the delivery has passed
+   */
+  long stamp(Hint hint, ClusterView view, long nowMillis) {
+    return hint.record().siblings().values().anyMatch(it -> mayBeReaped(it, nowMillis))
+        ? view.senderStamp()
+        : VnodeProtocol.UNFENCED;
+  }
+
+  /** A state contains the updates of its past, which can have any age. */
+  private boolean mayBeReaped(Version version, long nowMillis) {
+    return version.payload() instanceof DataTypeState
+        || nowMillis - version.time().millis() >= grace.toMillis();
   }
 
   private static boolean isParticipant(NodeId target, ClusterView view) {

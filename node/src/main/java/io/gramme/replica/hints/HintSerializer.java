@@ -17,6 +17,7 @@ import io.gramme.replica.hints.HintProtocol.HintsCounted;
 import io.gramme.replica.hints.HintProtocol.RangeRepaired;
 import io.gramme.replica.hints.HintProtocol.RepairRange;
 import io.gramme.replica.hints.HintProtocol.StoreHint;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import java.util.List;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -36,16 +37,7 @@ public final class HintSerializer extends BinarySerializer {
     return List.of(
         storeHint(refs),
         getHints(refs),
-        format(
-            "c",
-            CountHints.class,
-            (it, out) -> {
-              out.writeLong(it.request())
-                  .writeVarLong(it.partition())
-                  .writeLong(it.deadlineMillis());
-              refs.write(it.replyTo(), out);
-            },
-            in -> new CountHints(in.readLong(), in.readVarInt(), in.readLong(), refs.read(in))),
+        countHints(refs),
         format(
             "n",
             HintsCounted.class,
@@ -63,6 +55,27 @@ public final class HintSerializer extends BinarySerializer {
             in -> new RangeRepaired(in.readNode(), in.readVarInt())));
   }
 
+  /** The stamp is an optional last field: versions up to 0.4.0 neither send nor read it. */
+  private static Format<String, CountHints> countHints(RefSerializer refs) {
+    return format(
+        "c",
+        CountHints.class,
+        (it, out) -> {
+          out.writeLong(it.request()).writeVarLong(it.partition()).writeLong(it.deadlineMillis());
+          refs.write(it.replyTo(), out);
+          if (it.participantsStamp() != 0) out.writeLong(it.participantsStamp());
+        },
+        in -> {
+          long request = in.readLong();
+          int partition = in.readVarInt();
+          long deadline = in.readLong();
+          ActorRef<HintsCounted> replyTo = refs.read(in);
+          long stamp = in.isAtEnd() ? 0 : in.readLong();
+          return new CountHints(request, partition, stamp, deadline, replyTo);
+        });
+  }
+
+  /** The stamp is an optional last field here too. */
   private static Format<String, StoreHint> storeHint(RefSerializer refs) {
     return format(
         "k",
@@ -74,6 +87,7 @@ public final class HintSerializer extends BinarySerializer {
           out.writeEnum(it.durability()).writeLong(it.deadlineMillis());
           refs.write(it.replyTo(), out);
           it.siblings().writeTo(out);
+          if (it.stamp() != VnodeProtocol.UNFENCED) out.writeLong(it.stamp());
         },
         in -> {
           long request = in.readLong();
@@ -85,8 +99,18 @@ public final class HintSerializer extends BinarySerializer {
           long deadline = in.readLong();
           ActorRef<Reply> replyTo = refs.read(in);
           Siblings siblings = Siblings.readFrom(in);
+          long stamp = in.isAtEnd() ? VnodeProtocol.UNFENCED : in.readLong();
           return new StoreHint(
-              request, target, partition, key, siblings, policy, durability, deadline, replyTo);
+              request,
+              target,
+              partition,
+              stamp,
+              key,
+              siblings,
+              policy,
+              durability,
+              deadline,
+              replyTo);
         });
   }
 

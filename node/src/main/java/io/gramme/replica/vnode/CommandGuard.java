@@ -3,6 +3,7 @@ package io.gramme.replica.vnode;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.Expire;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.SyncMatching;
 import io.gramme.replica.vnode.protocol.TransferProtocol.CleanUpRecords;
+import io.gramme.replica.vnode.protocol.TransferProtocol.Fence;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.CreateVersion;
@@ -27,7 +28,20 @@ public record CommandGuard(ThisNode node, Fences fences) {
       return Optional.of(Reason.RING_CHANGED);
     if (command instanceof Merge merge && isMisdirectedHint(merge))
       return Optional.of(Reason.RING_CHANGED);
+    // Earlier versions read no new reason, and repeat a fence after any.
+    if (command instanceof Fence && fences.awaitsHints(node.id()))
+      return Optional.of(Reason.HINTS_FULL);
     return refusalOfStamp(command.partition(), command.stamp());
+  }
+
+  /**
+   * Each member receives a confirmation without entries just before tombstones are reaped. From
+   * then on, a request that follows an earlier ring could bring a deleted value from a former
+   * member.
+   */
+  void beforeConfirmation(SyncMatching confirm) {
+    if (confirm.entries().isEmpty() && refusal(confirm).isEmpty())
+      fences.raise(confirm.partition(), fences.adopted(confirm.partition()));
   }
 
   /** Its sender would delete the hint, and a node that has left passes no record on. */
@@ -38,7 +52,7 @@ public record CommandGuard(ThisNode node, Fences fences) {
 
   /** The reason why the fence of a partition rejects a ring stamp; empty if it passes. */
   Optional<Reason> refusalOfStamp(int partition, long stamp) {
-    if (stamp >= fences.minStamp(partition)) return Optional.empty();
+    if (fences.accepts(partition, stamp)) return Optional.empty();
     // After a start the replica counts as unreachable, so that a fallback may replace it.
     return Optional.of(fences.isAtStart(partition) ? Reason.RING_BEHIND : Reason.RING_CHANGED);
   }

@@ -278,6 +278,7 @@ public final class Vnode extends AbstractBehavior<Command> {
    * match, although it has the digest of the tombstone that replaces it after its expiry.
    */
   private Behavior<Command> onSyncMatching(SyncMatching confirm) {
+    guard.beforeConfirmation(confirm);
     var group =
         new WriteGroup(
             synced ->

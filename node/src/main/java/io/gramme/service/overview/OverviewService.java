@@ -110,7 +110,7 @@ public final class OverviewService implements Overview {
 
   /** The hints of a node that has left can be acknowledged writes. */
   static List<String> reasonsOutsideRing(NodeId self, HintsView hints) {
-    if (hints.hints() > 0) return List.of(self + " still delivers hints.");
+    if (hints.document().deliverable() > 0) return List.of(self + " still delivers hints.");
     if (hints.isCounted()) return List.of();
     return List.of(
         hints.isCounting()

@@ -50,7 +50,7 @@ public final class Rejoin {
               + " has left another ring than that of the seed: start it with an empty data directory");
     if (ofSeed.contains(self))
       return refused("the ring of the seed still contains node " + self + ": try again");
-    if (!stored.isCounted() || stored.hints() > 0)
+    if (!stored.isCounted() || stored.deliverable() > 0)
       return refused("node " + self + " still delivers hints: try again");
     var done =
         new Confirmation(

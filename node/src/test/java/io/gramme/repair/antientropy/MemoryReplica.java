@@ -91,7 +91,7 @@ final class MemoryReplica {
 
   /** The round matches replies by the number of their question, so theirs is 0. */
   Reply answer(Question question) {
-    return answer(SessionRunner.command(question, 0, 0, 0, NOBODY));
+    return answer(SessionRunner.command(question, 0, 0, 0, 0, NOBODY));
   }
 
   Reply answer(VnodeProtocol.Command command) {

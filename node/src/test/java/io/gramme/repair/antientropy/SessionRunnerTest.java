@@ -7,6 +7,7 @@ import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Value;
+import io.gramme.core.ring.Ring;
 import io.gramme.repair.QueueHost;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
@@ -33,6 +34,7 @@ class SessionRunnerTest {
               host.replyTo(Reply.class, this::onReply),
               Duration.ofSeconds(2),
               turns,
+              () -> Ring.OUTSIDE,
               this::onEnded));
   private SessionOutcome outcome = SessionOutcome.NONE;
 

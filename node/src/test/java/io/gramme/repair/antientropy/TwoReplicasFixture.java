@@ -94,7 +94,7 @@ public abstract class TwoReplicasFixture {
     bobsDisk = MemoryVnodes.open(root.resolve("bob"), BOB);
     var ofAnn =
         MemoryVnodes.dependencies(
-            annsDisk, System::currentTimeMillis, verified, new Fences(), lateRecords);
+            annsDisk, System::currentTimeMillis, verified, fences(), lateRecords);
     annsStats = ofAnn.node().stats();
     ann = kit.spawn(Vnodes.create(annsDisk::store, ofAnn), "vnodes-of-ann");
     bob = kit.spawn(vnodes(bobsDisk, VerifiedReplicas.allVerified()), Vnodes.PATH);
@@ -140,6 +140,12 @@ public abstract class TwoReplicasFixture {
     new WorkerActor.Ref<>(kit.spawn(scanner)).tellRing(ring());
   }
 
+  private static Fences fences() {
+    Fences fences = new Fences();
+    fences.adopt(ring());
+    return fences;
+  }
+
   protected static Ring ring() {
     Ring ring = SessionSchedulerTest.ring(3, "ann", "bob");
     assertThat(ring.owner(OWNED)).isEqualTo(ANN);
@@ -160,7 +166,7 @@ public abstract class TwoReplicasFixture {
       DataDirectory disk, VerifiedReplicas verified) {
     return Vnodes.create(
         disk::store,
-        MemoryVnodes.dependencies(disk, System::currentTimeMillis, verified, new Fences()));
+        MemoryVnodes.dependencies(disk, System::currentTimeMillis, verified, fences()));
   }
 
   protected void merge(

@@ -299,7 +299,7 @@ class TransfersTest {
   }
 
   private void tell(Ring ring) {
-    for (int p = 0; p < PARTITIONS; p++) fencesOfAnn.adopt(p, ring.stamp(p));
+    fencesOfAnn.adopt(ring);
     antiEntropy.tell(new AntiEntropy.RingChanged(ring));
     transfers.tell(new Transfers.RingChanged(ring));
   }

@@ -221,7 +221,7 @@ final class DeliverySimulation implements DeliveryEffect.Shell {
       apply(round.onUnreadable("the disk"));
       return;
     }
-    ClusterView view = new ClusterView(RING, reachable);
+    ClusterView view = new ClusterView(RING.owner(0), RING, reachable);
     HintPageReader reader =
         new HintPageReader(
             from,

@@ -35,6 +35,7 @@ import io.gramme.replica.hints.HintProtocol.RangeRepaired;
 import io.gramme.replica.hints.HintProtocol.RepairRange;
 import io.gramme.replica.hints.HintProtocol.RequireRepair;
 import io.gramme.replica.hints.HintProtocol.StoreHint;
+import io.gramme.replica.vnode.Fences;
 import io.gramme.replica.vnode.RecordRules;
 import io.gramme.replica.vnode.TestNodes;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
@@ -97,6 +98,7 @@ class HintBuffersTest {
   @TempDir Path root;
   private final NodeStats stats = new NodeStats(0);
   private final AtomicReference<HintsView> view = new AtomicReference<>(HintsView.NONE);
+  private final Fences fences = new Fences();
   private ActorTestKit kit;
   private DataDirectory directory;
   private TestProbe<VnodeProtocol.Command> target;
@@ -161,10 +163,19 @@ class HintBuffersTest {
                     target.getRef(),
                     admission,
                     new HintRules(
-                        settings, new RecordRules(20, 10, 1_000), bucket -> bucketReplicas),
+                        settings,
+                        new RecordRules(20, 10, 1_000),
+                        Duration.ZERO,
+                        bucket -> bucketReplicas),
+                    fences,
                     view::set)),
             HintBuffers.PATH);
-    hints.tell(new HintBuffers.RingChanged(RING));
+    adopt(RING);
+  }
+
+  private void adopt(Ring ring) {
+    fences.adopt(ring);
+    hints.tell(new HintBuffers.RingChanged(ring));
   }
 
   private void setBobReachable(boolean isReachable) {
@@ -201,6 +212,50 @@ class HintBuffersTest {
     Awaitility.await().atMost(LONG).until(() -> count() == 0);
     Awaitility.await().atMost(LONG).until(() -> view.get().targets().get(BOB).delivered() == 1);
     assertThat(view.get().bytes()).isZero();
+  }
+
+  @Test
+  void countsOnlyWithRingOfReaperAndThenRejectsHintsOfEarlierRing() {
+    start(1 << 20);
+    Ring later = without(new NodeId("cat"));
+    TestProbe<HintsCounted> counted = kit.createTestProbe();
+    hints.tell(new CountHints(1, PARTITION, later.participantsStamp(), soon(), counted.getRef()));
+    adopt(later);
+    hints.tell(new CountHints(2, PARTITION, later.participantsStamp(), soon(), counted.getRef()));
+    assertThat(counted.receiveMessage(LONG).request()).isEqualTo(2);
+
+    storeHint(1, "milk");
+
+    assertThat(reply()).isEqualTo(new Refused(1, ANN, Reason.RING_CHANGED));
+  }
+
+  @Test
+  void keepsAndReportsHintThatRingRefusesAfterRemoval() {
+    start(1 << 20);
+    storeHint(1, "milk");
+    reply();
+    adopt(without(ANN));
+    storeHint(2, "tea");
+    assertThat(reply()).isInstanceOf(Refused.class);
+    setBobReachable(true);
+
+    Merge merge = merge();
+    assertThat(merge.stamp()).isEqualTo(RING.participantsStamp());
+    merge.replyTo().tell(new Refused(merge.request(), BOB, Reason.RING_CHANGED));
+
+    Awaitility.await()
+        .atMost(LONG)
+        .until(() -> view.get().hints() == 1 && view.get().document().deliverable() == 0);
+    assertThat(view.get().targets().get(BOB).lastError()).startsWith("1 refused");
+    assertThat(storedSiblings()).isEqualTo(sibling(1, "milk"));
+  }
+
+  private static Ring without(NodeId removed) {
+    List<Member> others =
+        RING.version().members().stream().filter(it -> !it.id().equals(removed)).toList();
+    return Ring.of(
+        RING.version()
+            .next(BOB, 1, new NewMembership(others, Set.of(removed), Map.of()), RING.marks()));
   }
 
   @Test
@@ -308,6 +363,7 @@ class HintBuffersTest {
             1,
             BOB,
             PARTITION,
+            RING.stamp(PARTITION),
             CART,
             sibling(1, "milk"),
             POLICY,
@@ -475,6 +531,7 @@ class HintBuffersTest {
             actor,
             targetNode,
             PARTITION,
+            RING.stamp(PARTITION),
             CART,
             sibling(actor, text),
             POLICY,
@@ -507,7 +564,7 @@ class HintBuffersTest {
 
   private long count() {
     TestProbe<HintsCounted> counted = kit.createTestProbe();
-    hints.tell(new CountHints(8, PARTITION, soon(), counted.getRef()));
+    hints.tell(new CountHints(8, PARTITION, RING.participantsStamp(), soon(), counted.getRef()));
     return counted.receiveMessage(LONG).count();
   }
 

@@ -58,7 +58,11 @@ class HintRulesProperties {
         hint(new ReplicationPolicy(replicas, Reconciliation.KEEP_SIBLINGS), 0, Siblings.NONE);
     Optional<Recipient> found =
         RULES.recipient(
-            target, new HintPosition(partition, CART), hint, new ClusterView(RING, reachable), age);
+            target,
+            new HintPosition(partition, CART),
+            hint,
+            new ClusterView(RING.owner(0), RING, reachable),
+            age);
     boolean isPrimary = RING.isPrimary(target, partition, replicas);
     Set<NodeId> candidates = new HashSet<>(reachable);
     candidates.removeIf(node -> !RING.isPrimary(node, partition, replicas));
@@ -70,7 +74,8 @@ class HintRulesProperties {
     assertThat(candidates).contains(to);
     assertThat(found.get().requiresRepair()).isEqualTo(isPrimary && !to.equals(target));
     if (candidates.contains(target)) assertThat(to).isEqualTo(target);
-    boolean mayDeliver = RULES.mayDeliver(target, 0, new ClusterView(RING, reachable), age);
+    boolean mayDeliver =
+        RULES.mayDeliver(target, 0, new ClusterView(RING.owner(0), RING, reachable), age);
     assertThat(mayDeliver || RING.isMember(target)).isTrue();
     if (isPrimary) assertThat(mayDeliver).isTrue();
   }

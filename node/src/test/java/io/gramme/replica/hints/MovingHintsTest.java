@@ -3,12 +3,22 @@ package io.gramme.replica.hints;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.config.NodeSettings.HintSettings;
+import io.gramme.core.causality.Dot;
+import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.Version;
+import io.gramme.core.causality.VersionVector;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.DataType;
+import io.gramme.core.model.DataTypeState;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.model.Payload;
+import io.gramme.core.model.Value;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingVersion;
 import io.gramme.core.ring.TransferMark;
@@ -16,6 +26,7 @@ import io.gramme.core.ring.TransferMarks;
 import io.gramme.replica.hints.HintRules.ClusterView;
 import io.gramme.replica.hints.HintRules.Recipient;
 import io.gramme.replica.vnode.RecordRules;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.storage.records.HintStore.Hint;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +46,9 @@ class MovingHintsTest {
       new HintRules(
           new HintSettings(
               1 << 20, Duration.ofHours(3), Duration.ZERO, 4, 1_000, Duration.ofSeconds(1)),
-          new RecordRules(20, 100, 10_000));
+          new RecordRules(20, 100, 10_000),
+          Duration.ofSeconds(10),
+          bucket -> 1);
   private static final Hint HINT =
       new Hint(
           LocalRecord.NONE.withPolicy(new ReplicationPolicy(2, Reconciliation.KEEP_SIBLINGS)), 0);
@@ -67,12 +80,38 @@ class MovingHintsTest {
     Ring settled = marked(TransferMark.COMPLETE);
     assertThat(settled.participants()).doesNotContain(ANN);
     assertThat(recipient(settled, Set.of(ANN, CAT))).contains(new Recipient(CAT, false));
-    assertThat(RULES.mayDeliver(ANN, 0, new ClusterView(settled, Set.of(CAT)), 1)).isTrue();
+    assertThat(RULES.mayDeliver(ANN, 0, new ClusterView(CAT, settled, Set.of(CAT)), 1)).isTrue();
+  }
+
+  @Test
+  void sendsHintToAnyReplicaWhenOwnLeaveEnds() {
+    var position = new HintPosition(MOVING, CART);
+    var view = new ClusterView(ANN, marked(TransferMark.READY), Set.of(ANN, CAT));
+
+    assertThat(RULES.mayDeliver(BOB, 0, view, 1)).isTrue();
+    assertThat(RULES.recipient(BOB, position, HINT, view, 1)).contains(new Recipient(CAT, true));
+    assertThat(view.takesHint(LEAVING.stamp(MOVING))).isFalse();
+  }
+
+  @Test
+  void passesFencesOnlyWithValueThatIsTooYoungForReapedDelete() {
+    var outside = new ClusterView(ANN, marked(TransferMark.COMPLETE), Set.of(ANN));
+    Hint state = hintOf(new DataTypeState(DataType.SET, true, Blob.utf8("old elements")));
+
+    assertThat(RULES.stamp(hintOf(Value.text("milk")), outside, 9_999))
+        .isEqualTo(VnodeProtocol.UNFENCED);
+    assertThat(RULES.stamp(hintOf(Value.text("milk")), outside, 10_000)).isEqualTo(Ring.OUTSIDE);
+    assertThat(RULES.stamp(state, outside, 1)).isEqualTo(Ring.OUTSIDE);
+  }
+
+  private static Hint hintOf(Payload payload) {
+    var version = new Version(new Dot(1, 1), new HybridTime(1), VersionVector.EMPTY, payload);
+    return new Hint(HINT.record().withSiblings(Siblings.of(version)), 0);
   }
 
   private static Optional<Recipient> recipient(Ring ring, Set<NodeId> reachable) {
     return RULES.recipient(
-        ANN, new HintPosition(MOVING, CART), HINT, new ClusterView(ring, reachable), 1);
+        ANN, new HintPosition(MOVING, CART), HINT, new ClusterView(CAT, ring, reachable), 1);
   }
 
   private static Ring marked(TransferMark mark) {

@@ -169,7 +169,7 @@ class NodeMetricsTest {
   void returnsHintsByTargetWithTheirRemainingTime() {
     long now = System.currentTimeMillis();
     assertThat(value(Metric.HINT_ETA_SECONDS)).isZero();
-    HintStatus.Target bob = new HintStatus.Target(30, 4_000, now - 90_000, 0, 0, false, "", 0);
+    HintStatus.Target bob = new HintStatus.Target(30, 4_000, now - 90_000, 0, 0, 0, false, "", 0);
     view.publishHints(
         new HintsView(
             true,

@@ -19,7 +19,8 @@ import java.util.List;
  * reachable from the coordinator, including itself, and while all nodes have had time to detect
  * earlier faults. It holds while members change, unless the ring of the coordinator is outdated, or
  * a joint partition lacks nodes for one of its two quorums. A leaving node does not count for a
- * partition that has settled, and a node with an outdated disk for none.
+ * partition that has settled, nor as a fallback at the end of its leave, and a node with an
+ * outdated disk for none.
  */
 final class Availability {
 
@@ -165,6 +166,15 @@ final class Availability {
         island.stream()
             .filter(it -> asked.ring().preferenceList(item.partition()).contains(it.id))
             .filter(it -> !asked.process().orElseThrow().peers.ignores(it))
+            .filter(
+                it ->
+                    !world.members.latestRing().isDeparting(it.id)
+                        || asked
+                            .ring()
+                            .isPrimary(
+                                it.id,
+                                item.partition(),
+                                asked.catalog().replicasOf(item.key().bucket())))
             .toList();
     long accepting = named.stream().filter(it -> !it.hardware.isFull()).count();
     return deliversInTime()

@@ -8,6 +8,7 @@ import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.model.Durability;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
 import io.gramme.repair.ReplyTo;
 import io.gramme.replica.hints.HintProtocol;
 import io.gramme.replica.vnode.IndexPageReader;
@@ -76,6 +77,19 @@ final class FaultyReplicas implements Observer {
     if (world.has(PlantedFault.ACKNOWLEDGE_BEFORE_STORING)) {
       merge.replyTo().tell(new VnodeProtocol.Stored(merge.request(), at.id()));
       at.after(LATE_MILLIS, () -> vnode.accept(merge));
+    } else if (world.has(PlantedFault.FORMER_MEMBER_PASSES_FENCE)
+        && merge.stamp() >= Ring.OUTSIDE) {
+      vnode.accept(
+          new Merge(
+              merge.request(),
+              merge.partition(),
+              merge.key(),
+              all,
+              merge.policy(),
+              merge.cause(),
+              merge.durability(),
+              merge.deadlineMillis(),
+              merge.replyTo()));
     } else if (senders.containsKey(merge)) {
       at.after(
           SLOW_MILLIS,

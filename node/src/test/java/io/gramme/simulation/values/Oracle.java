@@ -152,7 +152,7 @@ final class Oracle {
     boolean hasReceived = ring.marks().has(item.partition(), loser.id, TransferMark.READY);
     List<NodeId> replicas =
         hasReceived
-            ? ring.targetList(item.partition()).subList(0, count)
+            ? ring.targetList(item.partition()).stream().limit(count).toList()
             : ring.replicaNodes(item.partition(), count);
     Events hinted = Events.NONE;
     for (Machine machine : world.members.all())
@@ -184,8 +184,8 @@ final class Oracle {
   /**
    * Checks a tombstone before it is reaped. Each of its primaries must have synced it during the
    * reap round. No member may have a version that the tombstone supersedes, nor get one back after
-   * a power failure, and no machine may have one as a hint. A former member whose new join is
-   * committed counts only when it has received that ring, unless its reap mark is current.
+   * a power failure, nor have one as a hint. A former member whose new join is committed counts
+   * only when it has received that ring, unless its reap mark is current.
    *
    * @param ring the ring of the reaper
    * @param sinceMillis when the reaper asked for the confirmations
@@ -193,7 +193,7 @@ final class Oracle {
   void reap(Item item, Ring ring, LocalRecord tombstones, long sinceMillis) {
     KeyHistory history = of(item);
     for (NodeId primary :
-        ring.targetList(item.partition()).subList(0, tombstones.policy().replicas())) {
+        ring.targetList(item.partition()).stream().limit(tombstones.policy().replicas()).toList()) {
       if (!hasLostDiskSince(primary, sinceMillis)
           && !history.hasSynced(primary, tombstones.siblings()))
         throw history.broken("I7: reaped, but never synced by " + primary);
@@ -206,8 +206,10 @@ final class Oracle {
         if (copy.key().equals(item.key()))
           history.checkDeleted(machine.id + " after a loss of power", copy.record().siblings());
     }
-    for (Machine machine : world.members.all())
-      history.checkDeleted("a hint of " + machine.id + " at the reap", machine.hinted(item.key()));
+    for (Machine machine : cluster.participants())
+      if (!machine.disks.isOutdatedOutsideRing())
+        history.checkDeleted(
+            "a hint of " + machine.id + " at the reap", machine.hinted(item.key()));
   }
 
   /** Whether all replicas are equal and no hints, range repairs or tombstones are left. */

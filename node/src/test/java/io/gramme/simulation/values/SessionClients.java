@@ -73,7 +73,7 @@ public final class SessionClients implements Clients {
 
   @Override
   public int minMembers() {
-    return REPLICAS;
+    return REPLICAS - 1;
   }
 
   @Override

@@ -70,7 +70,13 @@ public final class ValueClients implements Clients {
 
   @Override
   public int minMembers() {
-    return scenario.maxReplicas();
+    if (!world.scenario.shrinksBelowN) return scenario.maxReplicas();
+    // The plan objects to fewer members than a quorum needs.
+    return scenario.items().stream()
+        .map(Item::settings)
+        .mapToInt(it -> Math.max(it.read(), it.write()))
+        .max()
+        .orElseThrow();
   }
 
   @Override

@@ -120,6 +120,7 @@ public record ValueScenario(
             "carts", 3, 2, 2, Reconciliation.KEEP_SIBLINGS, Durability.OS, random.below(2), false));
     if (ValueFault.of(scenario.planted).pattern().startsWith("a read with R"))
       buckets.subList(0, 3).replaceAll(any -> buckets.get(3));
+    if (scenario.shrinksBelowN) buckets.replaceAll(ValueScenario::withMajorities);
     boolean hasDataTypes =
         random.chance(500)
             || scenario.planted == PlantedFault.REPEAT_INCREMENTS
@@ -145,6 +146,21 @@ public record ValueScenario(
               type.isPresent() ? Lifetime.ENDLESS : lifetime(random)));
     }
     return List.copyOf(items);
+  }
+
+  /** Quorums that two of three replicas reach. */
+  private static BucketSettings withMajorities(BucketSettings it) {
+    return it.replicas() != 3
+        ? it
+        : new BucketSettings(
+            it.bucket(),
+            3,
+            2,
+            2,
+            it.reconciliation(),
+            it.durability(),
+            Math.min(2, it.synced()),
+            it.isStrict());
   }
 
   private static Lifetime lifetime(RandomSource random) {

@@ -55,7 +55,19 @@ final class MembershipBuilder implements Change.Visitor {
   }
 
   List<String> warnings() {
-    return warnings;
+    List<String> all = new ArrayList<>(warnings);
+    for (Member member : now.version().members())
+      if (leavesWithoutTransfer(member.id()))
+        all.add(
+            member.id()
+                + " stores no partition, so its leave does not wait for its hints, and the ring can refuse them later. Make sure that it has none");
+    return all;
+  }
+
+  private boolean leavesWithoutTransfer(NodeId node) {
+    return !members.containsKey(node)
+        && !removed.contains(node)
+        && now.votingPartitionsOf(node).isEmpty();
   }
 
   @Override

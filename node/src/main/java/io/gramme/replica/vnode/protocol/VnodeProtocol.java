@@ -28,7 +28,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  */
 public interface VnodeProtocol {
 
-  /** The stamp of background work, which every fence accepts. */
+  /** The stamp that every fence accepts, for work that sends no stored record to another node. */
   long UNFENCED = Long.MAX_VALUE;
 
   /** What the vnodes of a node receive. */
@@ -199,7 +199,7 @@ public interface VnodeProtocol {
       ActorRef<Reply> replyTo)
       implements Command, WireMessage, ShortCommand {
 
-    /** A merge for background work. */
+    /** A merge that every fence accepts. */
     public Merge(
         long request,
         int partition,
@@ -409,7 +409,7 @@ public interface VnodeProtocol {
   enum Reason {
     /** The write queue is full. */
     OVERLOADED,
-    /** The hint storage is full. */
+    /** The hint storage is full. For a fence: the leaving node still has hints. */
     HINTS_FULL,
     /** The request arrived after its deadline. */
     DEADLINE_PASSED,

@@ -321,6 +321,7 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
             request.number(),
             primary,
             plan.partition(),
+            plan.replicas().stamp(),
             plan.key(),
             siblings,
             plan.policy(),

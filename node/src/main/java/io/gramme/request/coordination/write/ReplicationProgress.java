@@ -119,7 +119,8 @@ record ReplicationProgress(
   Step<ReplicationProgress, WriteEffect> onRefused(NodeId from, Reason why) {
     Update update = new Update();
     if (from.equals(self)) update.localHintRefused();
-    else if (why == Reason.RING_CHANGED) update.ringChanged(from);
+    else if (why == Reason.RING_CHANGED && plan.primaries().contains(from))
+      update.ringChanged(from);
     else update.failed(from);
     return update.toStep();
   }
@@ -261,10 +262,9 @@ record ReplicationProgress(
       }
     }
 
-    /** Only primaries check the ring. A fallback that already has the hint keeps it. */
+    /** A fallback that already has the hint keeps it. */
     void ringChanged(NodeId primary) {
       int slot = plan.primaries().indexOf(primary);
-      if (slot < 0) return;
       tally = tally.fail(slot);
       if (writes.get(slot).state() == State.PRIMARY_SENT) requireRepair(slot, State.RING_CHANGED);
     }

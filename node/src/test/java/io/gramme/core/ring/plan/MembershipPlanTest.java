@@ -81,6 +81,21 @@ class MembershipPlanTest {
   }
 
   @Test
+  void warnsOfHintsOnlyIfLeavingNodeStoresNoPartition() {
+    Ring ring = Ring.of(RingVersion.first(Memberships.of("ann", "bob", "cat", "dan"), 1, 3));
+    List<NodeId> order = ring.preferenceList(0);
+
+    assertThat(
+            MembershipPlan.of(ring, List.of(new Change.Leave(order.get(2))), all(ring)).warnings())
+        .isEmpty();
+    assertThat(
+            MembershipPlan.of(ring, List.of(new Change.Leave(order.get(3))), all(ring)).warnings())
+        .singleElement()
+        .asString()
+        .contains("does not wait for its hints");
+  }
+
+  @Test
   void planOfJoinHasMovesBytesAndDuration() {
     MembershipPlan plan = plan(all(RING, GUS), new Join(Member.of(GUS)));
     assertThat(plan.problems()).isEmpty();
