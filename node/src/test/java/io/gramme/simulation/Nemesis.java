@@ -8,6 +8,7 @@ import java.util.List;
 /** Injects the faults of a scenario at random times, and ends them. */
 public final class Nemesis {
 
+  private static final int AGREEMENT_MILLIS = 100_000;
   private static final int LONG_SPLIT_MILLIS = 40_000;
   private static final long JUMP_MILLIS = 7_200_000;
 
@@ -60,6 +61,10 @@ public final class Nemesis {
       machine.clock.correct();
       machine.start();
     }
+    world.await(
+        AGREEMENT_MILLIS,
+        "a time stays disputed",
+        () -> world.members.inService().stream().noneMatch(it -> it.clock.isDisputed()));
   }
 
   private void next() {

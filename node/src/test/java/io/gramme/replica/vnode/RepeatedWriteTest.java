@@ -4,9 +4,13 @@ import static io.gramme.core.causality.Reconciliation.KEEP_SIBLINGS;
 import static io.gramme.core.causality.Reconciliation.LAST_WRITE_WINS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.core.causality.DisputedTime;
+import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.RenewedVersion;
+import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.VersionVector;
 import io.gramme.core.causality.WriteIdentity;
@@ -252,6 +256,24 @@ class RepeatedWriteTest {
     running.receive(renewed);
     running.run(first.repeated(), session);
     assertThat(running.siblings()).isEqualTo(renewed);
+  }
+
+  @Test
+  void keepsSiblingThatHasExpiredOnlyByDisputedTime() {
+    var rules = new RecordRules(20, 100, 1 << 20);
+    begin(KEEP_SIBLINGS);
+    running.run(first, OLD.expiring(new Expiry.At(nowMillis + 60_000)));
+    nowMillis += 7_200_000;
+    var clock = new HybridClock(new DisputedTime(nowMillis), 0);
+    var source = new RecordRules.VersionSource(request(), nowMillis, clock, 1, random::nextLong);
+    Change change =
+        rules.createVersion(
+            LocalRecord.NONE.merge(running.siblings()),
+            VersionVector.EMPTY,
+            NEW,
+            new ReplicationPolicy(3, KEEP_SIBLINGS),
+            source);
+    assertThat(((Change.Store) change).record().siblings().values()).hasSize(2);
   }
 
   @Test
