@@ -10,7 +10,8 @@ import java.util.Optional;
  *
  * @param ringEpoch 0 without a ring. It is absent until the node has read its journal, so that
  *     other nodes do not count it as one without a ring
- * @param ringRoot the id of the first version of its ring
+ * @param ringRoot fixed at the creation of its ring
+ * @param ringFounders what distinguishes rings with the same root, which released versions create
  * @param ringId the identity of its ring; absent while it knows none, and for a released version
  * @param newRingReplicas the replicas of a ring that it would create; absent if it has a ring
  * @param formats the numbers of the formats {@code wire} and {@code disk}, and 1 for each feature.
@@ -30,6 +31,7 @@ public record NodeSelf(
     @JsonUnwrapped NodeIdentity identity,
     Optional<Long> ringEpoch,
     Optional<String> ringRoot,
+    Optional<String> ringFounders,
     Optional<String> ringId,
     Optional<Integer> newRingReplicas,
     Map<String, Object> formats,
@@ -55,6 +57,7 @@ public record NodeSelf(
    * @param reapMark the highest reap mark that its disk stores
    * @param reapMarkAgreed the highest reap mark that all members store
    * @param emptied whether it started without data and its peers have not restored it yet
+   * @param syncMark grows while its disk syncs votes; absent before the first
    */
   public record Cluster(
       Optional<String> address,
@@ -63,11 +66,13 @@ public record NodeSelf(
       Optional<List<String>> clusterGone,
       Optional<Long> reapMark,
       Optional<Long> reapMarkAgreed,
-      Optional<Boolean> emptied) {
+      Optional<Boolean> emptied,
+      Optional<Long> syncMark) {
 
     /** A node whose actors do not run yet. */
     public static final Cluster NONE =
         new Cluster(
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
@@ -83,6 +88,7 @@ public record NodeSelf(
         identity,
         ringEpoch,
         ringRoot,
+        ringFounders,
         ringId,
         newRingReplicas,
         formats,

@@ -1,5 +1,7 @@
 package io.gramme.documents;
 
+import com.google.common.primitives.Bytes;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 
@@ -8,19 +10,27 @@ import java.util.Optional;
  * that joins.
  *
  * @param charter a ring snapshot in Base64
+ * @param founders the end of that snapshot, which released versions would reject in the charter
  * @param newcomer the node that joins
  * @param replaces the member that it replaces
  */
 public record RingExchange(
-    Optional<String> charter, Optional<NodeIdentity> newcomer, Optional<String> replaces) {
+    Optional<String> charter,
+    Optional<String> founders,
+    Optional<NodeIdentity> newcomer,
+    Optional<String> replaces) {
 
-  public static RingExchange ofSnapshot(byte[] snapshot) {
+  public static RingExchange ofSnapshot(byte[] snapshot, String founders) {
     String charter = Base64.getEncoder().encodeToString(snapshot);
-    return new RingExchange(Optional.of(charter), Optional.empty(), Optional.empty());
+    return new RingExchange(
+        Optional.of(charter),
+        Optional.of(founders).filter(it -> !it.isEmpty()),
+        Optional.empty(),
+        Optional.empty());
   }
 
   public static RingExchange ofNewNode(NodeIdentity node, Optional<String> replaces) {
-    return new RingExchange(Optional.empty(), Optional.of(node), replaces);
+    return new RingExchange(Optional.empty(), Optional.empty(), Optional.of(node), replaces);
   }
 
   /**
@@ -29,6 +39,7 @@ public record RingExchange(
    * @throws IllegalArgumentException if the charter is not Base64
    */
   public Optional<byte[]> snapshot() {
-    return charter.map(Base64.getDecoder()::decode);
+    byte[] end = founders.orElse("").getBytes(StandardCharsets.US_ASCII);
+    return charter.map(Base64.getDecoder()::decode).map(bytes -> Bytes.concat(bytes, end));
   }
 }

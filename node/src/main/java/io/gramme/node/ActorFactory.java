@@ -127,7 +127,7 @@ final class ActorFactory {
         dependencies.directory().pendingRepairs().isEmpty()
             ? VerifiedReplicas.allVerified()
             : VerifiedReplicas.noneVerified();
-    votingGate = new VotingGate(dependencies.view());
+    votingGate = new VotingGate(dependencies.view(), System::nanoTime);
     voters =
         new Voters(node.id(), dependencies.directory().permit(), Voters.Limits.DEFAULT, votingGate);
     lateRecords = new LateRecords(dependencies.view()::catalog);
@@ -325,7 +325,8 @@ final class ActorFactory {
             now -> guardian.tell(new NodeGuardian.RingPublished(now)),
             state -> guardian.tell(new NodeGuardian.RingStatePublished(state)),
             delta -> guardian.tell(new NodeGuardian.RingDeltaPublished(delta)),
-            dependencies.view()::publishRejected));
+            dependencies.view()::publishRejected,
+            dependencies.directory().syncMarks()::of));
   }
 
   Behavior<RingGossip.Command> ringGossip(ActorRef<RingProtocol.Command> ring, ComparedDisk disk) {
@@ -340,10 +341,15 @@ final class ActorFactory {
             ring,
             endpoints -> guardian.tell(new NodeGuardian.EndpointsPublished(endpoints)),
             dependencies.view()::publishMembershipStatus,
-            known -> {
-              disk.checkStart(known);
-              votingGate.onStartChecked();
+            reply -> {
+              disk.checkStart(reply.earlierStart(), reply.syncMark());
+              votingGate.onStartChecked(reply.from());
             }));
+  }
+
+  Behavior<SyncMarkWriter.Command> syncMarkWriter() {
+    return SyncMarkWriter.create(
+        new SyncMarkWriter.Dependencies(dependencies.directory(), dependencies.view(), votingGate));
   }
 
   /** The stored bytes and the free space of this node. Reads them from disk on another thread. */
@@ -377,6 +383,7 @@ final class ActorFactory {
             faults.over(dependencies.peerClients().probe()),
             PortCheck::isRefused,
             disk,
+            dependencies.directory().syncMarks()::own,
             dependencies.view()::formats,
             settings.bootstrap().probeEvery(),
             () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
@@ -464,7 +471,7 @@ final class ActorFactory {
 
   Function<Host, ScanRunner> expirer() {
     NodeSettings.Repair settings = dependencies.settings().repair();
-    var plan = new ExpiryPlan(settings.expiry(), dependencies.view().time()::isUncertain);
+    var plan = new ExpiryPlan(settings.expiry(), dependencies.view().time()::removal);
     return host -> new ScanRunner(host, plan, settings.antiEntropy().timeout());
   }
 

@@ -99,13 +99,13 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
   }
 
   /**
-   * Receives the latest start of this node that a member knows. If it came from the directory that
-   * this one is a copy of, the node restarts. It keeps its data, and its peers repair it. May block
-   * briefly, which is safe because the node does not serve clients yet.
+   * Receives the latest start and sync mark of this node that a member knows. If one came from the
+   * directory that this one is a copy of, the node restarts. It keeps its data, and its peers
+   * repair it. May block briefly, which is safe because the node does not serve clients yet.
    */
-  void checkStart(long known) {
+  void checkStart(long knownStart, long knownMark) {
     try {
-      if (isCopied || !directory.repairIfCopied(known)) return;
+      if (isCopied || !directory.repairIfCopied(knownStart, knownMark)) return;
       isCopied = true;
       hints.onHintsCopied();
       restart.run();

@@ -1,8 +1,10 @@
 package io.gramme.node;
 
 import io.gramme.cluster.liveness.Peers;
+import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.cluster.tls.NodeTls;
 import io.gramme.core.model.NodeId;
+import io.gramme.documents.NodeSelf;
 import io.gramme.service.NodeView;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,6 +22,15 @@ record KnownMembers(NodeView view) implements NodeTls.Membership {
             ring ->
                 ring.participants().contains(node) || view.state().addresses().of(node).isPresent())
         .orElse(true);
+  }
+
+  @Override
+  public boolean isOfAnotherRing(NodeSelf node) {
+    try {
+      return view.state().identity().excludes(ProbeAnswer.ringOf(node));
+    } catch (IllegalArgumentException e) {
+      return true;
+    }
   }
 
   @Override

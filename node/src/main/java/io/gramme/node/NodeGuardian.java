@@ -5,6 +5,7 @@ import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketKeeper;
 import io.gramme.cluster.catalog.CatalogKeeper;
 import io.gramme.cluster.liveness.NodeDescriptor;
+import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.cluster.liveness.PeerEndpoints;
 import io.gramme.cluster.liveness.PeerMonitor;
 import io.gramme.cluster.liveness.Peers;
@@ -226,6 +227,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
         startBlocking(
             actors.transfers(vnodes, comparisons, enroller, ring, admission), Transfers.PATH);
     startBlocking(DamageWatch.create(damageWatch(dependencies)), "damage-watch");
+    startBlocking(actors.syncMarkWriter(), "sync-marks");
     dependencies
         .started()
         .complete(
@@ -352,6 +354,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   }
 
   private Behavior<Command> onRingStatePublished(RingStatePublished message) {
+    // Peers use these paths as soon as the answers to their probes name the ring.
+    NodeRefs.openPaths(message.state().identity(), getContext());
     dependencies.view().publishState(message.state());
     if (message.state().isBlank()) {
       catalogs.onNoRing();

@@ -1,32 +1,61 @@
 package io.gramme.node;
 
+import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.service.NodeView;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * Decides whether the vnodes may vote after a start. Only a peer can show that the data directory
- * is an old copy, so they wait for the first one. A majority needs a peer anyway, unless each key
- * has one replica. Thread-safe.
+ * is an old copy, and a peer that has missed its last votes cannot. The vnodes therefore wait for
+ * one peer, and briefly for the others. A majority needs a peer anyway, unless each key has one
+ * replica. Thread-safe.
  */
 final class VotingGate implements BooleanSupplier {
 
-  private final NodeView view;
-  private volatile boolean isStartChecked;
+  /** The longest wait for further peers after the first. */
+  static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-  VotingGate(NodeView view) {
+  private final NodeView view;
+  private final LongSupplier nanos;
+  private final Set<NodeId> checkedBy = ConcurrentHashMap.newKeySet();
+  private volatile long firstCheckNanos;
+  private volatile boolean isOpen;
+
+  /**
+   * @param nanos a monotonic clock
+   */
+  VotingGate(NodeView view, LongSupplier nanos) {
     this.view = view;
+    this.nanos = nanos;
   }
 
-  /** {@link ComparedDisk#checkStart} has run, and has ended the votes of a copy. */
-  void onStartChecked() {
-    isStartChecked = true;
+  /** {@link ComparedDisk#checkStart} has run for a peer, and has ended the votes of a copy. */
+  void onStartChecked(NodeId peer) {
+    if (checkedBy.isEmpty()) firstCheckNanos = nanos.getAsLong();
+    checkedBy.add(peer);
   }
 
   @Override
   public boolean getAsBoolean() {
+    if (!isOpen && view.ring().filter(this::isChecked).isPresent()) isOpen = true;
     return view.membershipStatus().mayServe()
-        && (isStartChecked || view.ring().filter(VotingGate::needsNoPeer).isPresent());
+        && (isOpen || view.ring().filter(VotingGate::needsNoPeer).isPresent());
+  }
+
+  private boolean isChecked(Ring ring) {
+    if (checkedBy.isEmpty()) return false;
+    // This node is always one of them.
+    List<NodeId> missing =
+        ring.participants().stream().filter(it -> !checkedBy.contains(it)).toList();
+    return missing.size() <= 1
+        || view.isSettled() && missing.stream().noneMatch(view.peers()::isReachable)
+        || nanos.getAsLong() - firstCheckNanos >= TIMEOUT.toNanos();
   }
 
   private static boolean needsNoPeer(Ring ring) {

@@ -75,6 +75,7 @@ public final class NodeView {
   }
 
   public void publishRing(Ring now) {
+    time.onMembers(now.participants().size());
     ring = now;
   }
 
@@ -178,7 +179,7 @@ public final class NodeView {
     self().map(ProbeAnswer::id).ifPresent(others::remove);
     RingState stored = state();
     MemberSupport support =
-        stored.support().merge(MemberSupport.of(probeAnswers.values(), stored.root()));
+        stored.support().merge(MemberSupport.of(probeAnswers.values(), stored.identity()));
     if (isInUse) others.removeIf(member -> support.staysOut(member, formats));
     return support.lacking(feature, others, isInUse);
   }
@@ -223,6 +224,7 @@ public final class NodeView {
   }
 
   public void publishPeers(Peers now) {
+    time.onPeersChanged();
     peers = now;
   }
 

@@ -31,7 +31,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -209,7 +208,7 @@ public final class DataDirectory implements AutoCloseable {
    * another id; a copy has the same.
    */
   public String directoryId() {
-    return HexFormat.of().toHexDigits(state.identity().directory());
+    return state.directoryId();
   }
 
   /** The disk format of the records. */
@@ -233,13 +232,23 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Compares a start count that a peer remembers with the starts of this directory. If another
-   * process has used the original of this directory since, a full repair is pending from now on.
+   * Compares the start count and the sync mark that a peer stores with those of this directory. If
+   * another process has used the original of this directory since, a full repair is pending from
+   * now on.
    *
    * @return whether the directory is such a copy; then the node restarts
    */
-  public boolean repairIfCopied(long knownStart) {
-    return state.repairIfCopied(knownStart);
+  public boolean repairIfCopied(long knownStart, long knownMark) {
+    return state.repairIfCopied(knownStart, knownMark);
+  }
+
+  /** See {@link LostDataFile#millis}. */
+  public long lostDataMillis() {
+    return state.lostDataMillis();
+  }
+
+  public SyncMarks syncMarks() {
+    return state.syncMarks();
   }
 
   /** Applies {@link Loss#HINTS_OF_OLDER_COPY}, so that no dot continues from these hints. */

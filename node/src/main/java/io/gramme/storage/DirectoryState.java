@@ -14,6 +14,7 @@ import io.gramme.storage.records.StartValidity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.LongSupplier;
@@ -43,6 +44,8 @@ final class DirectoryState implements DamageReporter {
       "there was no clean stop, and no boot id shows whether the machine restarted";
   private static final String COPIED =
       "the disk is a copy from before start %d, and may lack what was written then";
+  private static final String SNAPSHOT =
+      "the disk is a snapshot, and lacks writes that this node has synced since";
 
   /**
    * Data directories contain this text, and {@link #areEmptied} compares it, so it does not change.
@@ -63,6 +66,8 @@ final class DirectoryState implements DamageReporter {
   private final DirectoryMarks marks;
   private final OutdatedData outdated;
   private final ReapMarkFile reapMark;
+  private final SyncMarks syncMarks;
+  private final LostDataFile lostData;
   private final Database.Past past;
   private final int previousStart;
   private final IndexSeries indexSeries;
@@ -98,11 +103,13 @@ final class DirectoryState implements DamageReporter {
             past == Database.Past.SUSPECT,
             start.boot());
     this.marks = new DirectoryMarks(root, identity, identity.startCount(), randomness);
+    this.syncMarks = new SyncMarks(root, directoryId(), identity.startCount());
     Optional<Loss> loss = lossSince(before, start, database);
     if (loss.isPresent()) marks.apply(loss.get(), aside.orElse(repairReason(before, start)));
     marks.writeIdentity();
     if (aside.isPresent()) outdated.finish();
     this.isEmptied = areEmptied(marks.repairs());
+    this.lostData = new LostDataFile(root, isEmptied ? marks.repairs().reasons().firstKey() : 0);
     this.indexSeries = recordIndexSeries(loss);
     // The identity does not hide these two causes, so a start that ends here finds them again.
     if (past == Database.Past.SUSPECT) apply(Loss.EARLIER_DAMAGE);
@@ -209,6 +216,18 @@ final class DirectoryState implements DamageReporter {
     return marks.identity();
   }
 
+  String directoryId() {
+    return HexFormat.of().toHexDigits(identity().directory());
+  }
+
+  long lostDataMillis() {
+    return lostData.millis();
+  }
+
+  SyncMarks syncMarks() {
+    return syncMarks;
+  }
+
   /** The current incarnation, never 0. */
   long incarnation() {
     return marks.incarnation();
@@ -278,18 +297,26 @@ final class DirectoryState implements DamageReporter {
   }
 
   /**
-   * Compares a start count that a peer remembers with the starts of this directory. If it is later
-   * than the previous start, another process has used the original of this directory since. Then no
-   * dot may continue from this data, and a full repair is pending.
+   * Compares the start count and the sync mark that a peer stores with those of this directory. If
+   * one is later, another process has used the original of this directory since. Then no dot may
+   * continue from this data, and a full repair is pending.
    *
    * @return whether the directory is such a copy; then the node restarts
    */
-  synchronized boolean repairIfCopied(long knownStart) {
+  synchronized boolean repairIfCopied(long knownStart, long knownMark) {
+    lostData.onKnownStart(knownStart);
     boolean isOurs = knownStart <= previousStart || knownStart >= identity().startCount();
-    if (previousStart == 0 || isOurs) return false;
-    String reason = String.format(COPIED, knownStart);
+    if (previousStart == 0 || isOurs && !syncMarks.lacks(knownMark)) return false;
+    String reason = isOurs ? SNAPSHOT : String.format(COPIED, knownStart);
     LOG.error("{}: {}", root, reason);
     apply(Loss.OLDER_COPY, reason);
+    lostData.record();
+    try {
+      // Otherwise the next start would count as a snapshot again.
+      syncMarks.raise();
+    } catch (IOException e) {
+      throw new StorageFailedException("writing " + root + ": " + e.getMessage(), e);
+    }
     return true;
   }
 

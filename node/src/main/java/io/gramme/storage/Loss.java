@@ -79,7 +79,10 @@ public enum Loss {
   /** A change log cannot continue, and cannot be ended alone. */
   INCOMPLETE_CHANGE_LOG(WHILE_RUNNING, PERMIT),
 
-  /** A peer knows a start that the original of this directory had after the copy was made. */
+  /**
+   * A peer knows a start or a sync mark that the original of this directory had after the copy was
+   * made.
+   */
   OLDER_COPY(WHILE_RUNNING, INCARNATION, PERMIT, VERIFICATION),
 
   /** The directory contains the hints of an {@link #OLDER_COPY}. */

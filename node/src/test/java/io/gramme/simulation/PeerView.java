@@ -9,7 +9,7 @@ import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.Ring;
-import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import io.gramme.repair.reaping.ReapMarks;
 import io.gramme.request.coordination.Reach;
 import java.util.ArrayList;
@@ -148,7 +148,7 @@ public final class PeerView implements OwnDisk, ReapMarks.Disk {
     for (NodeId id : ring.participants()) if (!id.equals(machine.id)) participants.put(id, "");
     var endpoints =
         new PeerEndpoints(
-            RingId.NONE,
+            RingIdentity.NONE,
             ring.version().epoch(),
             participants.size() + 1,
             participants,
@@ -172,12 +172,13 @@ public final class PeerView implements OwnDisk, ReapMarks.Disk {
         "",
         "",
         peer.ring().version().epoch(),
-        RingId.NONE,
+        RingIdentity.NONE,
         FormatVersions.OURS,
         "",
         Set.of(),
         peer.directory.mark,
-        peer.disks.isEmptied());
+        peer.disks.isEmptied(),
+        0);
   }
 
   private void onAnswer(NodeId peer, long now) {

@@ -106,15 +106,39 @@ class DataDirectoryTest {
     int since;
     try (DataDirectory original = startedAt(200, data)) {
       since = original.startCount();
-      assertThat(original.repairIfCopied(100)).isFalse();
-      assertThat(original.repairIfCopied(since)).isFalse();
+      assertThat(original.repairIfCopied(100, 0)).isFalse();
+      assertThat(original.repairIfCopied(since, 0)).isFalse();
     }
     try (DataDirectory copied = startedAt(300, copy)) {
       long incarnation = copied.incarnation();
       assertThat(copied.startCount() % 16).as("the next port").isEqualTo(101 % 16);
-      assertThat(copied.repairIfCopied(since)).isTrue();
+      assertThat(copied.repairIfCopied(since, 0)).isTrue();
       assertThat(copied.incarnation()).isNotEqualTo(incarnation);
       assertThat(copied.repairReasons().get(copied.startCount())).contains("start " + since);
+    }
+  }
+
+  @Test
+  void detectsSnapshotOfLastRunOnceAndNeverTheOriginal() throws IOException {
+    Path copy;
+    long known;
+    try (DataDirectory original = startedAt(100, data)) {
+      original.syncMarks().raise();
+      copy = scratch.copyOf(data, "copy");
+      original.syncMarks().raise();
+      known = original.syncMarks().own();
+      assertThat(original.repairIfCopied(0, known)).as("a mark of this start").isFalse();
+    }
+    try (DataDirectory original = startedAt(200, data)) {
+      assertThat(original.repairIfCopied(100, known)).isFalse();
+    }
+    // This start meets no peer.
+    startedAt(200, copy).close();
+    try (DataDirectory snapshot = startedAt(300, copy)) {
+      assertThat(snapshot.repairIfCopied(100, known)).isTrue();
+    }
+    try (DataDirectory restarted = startedAt(400, copy)) {
+      assertThat(restarted.repairIfCopied(100, known + 1)).isFalse();
     }
   }
 

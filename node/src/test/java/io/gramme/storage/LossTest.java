@@ -213,7 +213,7 @@ class LossTest {
       case DAMAGED_ENTRY -> this::readDamagedEntry;
       case REMOVED_ENTRY -> this::removeDamagedEntry;
       case INCOMPLETE_CHANGE_LOG -> this::findDamagedLabelOfChangeLog;
-      case OLDER_COPY -> () -> assertThat(directory.repairIfCopied(START_STEP / 2)).isTrue();
+      case OLDER_COPY -> () -> assertThat(directory.repairIfCopied(START_STEP / 2, 0)).isTrue();
       case HINTS_OF_OLDER_COPY -> directory::onHintsCopied;
       case OUTDATED_DATA -> this::requestSetAside;
       case DAMAGE_IN_CONVERSION -> this::convertDamagedLog;

@@ -105,7 +105,7 @@ public record RingHttpClient(HttpPeerProbe http)
 
   @Override
   public CompletionStage<Boolean> deliver(Endpoint node, byte[] charter) {
-    return http.post(node.value(), RING, RingExchange.ofSnapshot(charter))
+    return http.post(node.value(), RING, RingExchange.ofSnapshot(charter, ""))
         .thenApply(response -> response.filter(PeerResponse::isOk).isPresent());
   }
 }

@@ -5,7 +5,6 @@ import io.gramme.cluster.liveness.PeerProbe;
 import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
-import io.gramme.core.ring.RingId;
 import io.gramme.documents.NodeSelf;
 import java.util.List;
 import java.util.Optional;
@@ -60,12 +59,13 @@ public record RingProbe(HttpPeerProbe http, PeerClocks clocks, PeerVersions vers
               self.identity().http(),
               self.identity().directory(),
               self.ringEpoch().get(),
-              self.ringRoot().map(RingId::new).orElse(RingId.NONE),
+              ProbeAnswer.ringOf(self),
               FormatVersions.of(self),
               self.version().matches("[-+.\\w]{1,32}") ? self.version() : "",
               Set.copyOf(cluster.clusterGone().orElse(List.of())),
               mark(cluster),
-              cluster.emptied().orElse(false)));
+              cluster.emptied().orElse(false),
+              cluster.syncMark().orElse(0L)));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

@@ -42,6 +42,7 @@ public final class DiskCheck {
   /** Whether a member has outdated data. It sets the data aside and then answers again. */
   public boolean isOutdated(ProbeAnswer answer, PeerEndpoints ring) {
     return ring.participants().containsKey(answer.id())
+        && !ring.identity().excludes(answer.ring())
         && answer.mark().isOlderThan(disk.mark().agreed());
   }
 

@@ -1,6 +1,7 @@
 package io.gramme.cluster.liveness;
 
 import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.RingIdentity;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -8,6 +9,8 @@ import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Finds the refs of an actor that has the same name on every node. Immutable.
@@ -39,27 +42,52 @@ public final class NodeRefs<T> {
     return new NodeRefs<>(name, system, Map.of(self, own));
   }
 
+  /**
+   * Lets this node receive messages at the {@link RingPaths} of a ring. Earlier paths stay, because
+   * peers use them until their next probe.
+   */
+  public static void openPaths(RingIdentity ring, ActorContext<?> guardian) {
+    for (String name : RingPaths.actorNames(ring))
+      if (guardian.getChild(name).isEmpty()) guardian.spawn(Behaviors.empty(), name);
+  }
+
   /** The actor of a node. Messages to a node without a known address are dropped. */
   public ActorRef<T> on(NodeId node, Peers peers) {
     return find(node, peers).orElseGet(system::ignoreRef);
   }
 
+  private ActorRef<T> on(Peers.Peer peer) {
+    return resolve(peer.address() + peer.paths().forData() + name);
+  }
+
+  /** As {@link #on}, but it also reaches a member that has not received the ring yet. */
+  public ActorRef<T> forGossip(NodeId node, Peers peers) {
+    return peers
+        .peer(node)
+        .map(peer -> resolve(peer.address() + peer.paths().forGossip() + name))
+        .orElseGet(system::ignoreRef);
+  }
+
   /** The actor of a node, reachable or not; empty if its address is unknown. */
   public Optional<ActorRef<T>> find(NodeId node, Peers peers) {
     ActorRef<T> own = local.get(node);
-    return own != null ? Optional.of(own) : peers.peer(node).map(peer -> at(peer.address()));
+    return own != null ? Optional.of(own) : peers.peer(node).map(this::on);
   }
 
   /** A new map of all nodes with a known address, for callers that send too often to search. */
   public Map<NodeId, ActorRef<T>> all(Peers peers) {
     Map<NodeId, ActorRef<T>> refs = new HashMap<>(local);
-    for (Peers.Peer peer : peers.byId().values()) refs.putIfAbsent(peer.id(), at(peer.address()));
+    for (Peers.Peer peer : peers.byId().values()) refs.putIfAbsent(peer.id(), on(peer));
     return refs;
   }
 
   /** The actor in the system at {@code pekko://system@host:port}. */
   public ActorRef<T> at(String address) {
-    return ActorRefResolver.get(system).resolveActorRef(pathAt(address));
+    return resolve(pathAt(address));
+  }
+
+  private ActorRef<T> resolve(String path) {
+    return ActorRefResolver.get(system).resolveActorRef(path);
   }
 
   /**

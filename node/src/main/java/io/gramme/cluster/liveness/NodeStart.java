@@ -5,6 +5,7 @@ import io.gramme.core.model.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -18,10 +19,11 @@ public record NodeStart(NodeId id, long startCount) {
   private static final String START_ROLE = "inc-";
 
   /**
-   * The role of a member that reads writes with an identity. Peers can reach a new start before it
-   * answers a probe, and it may have another version than the last one.
+   * The features that are also roles. Peers can reach a new start before it answers a probe, and it
+   * may have another version than the last one.
    */
-  static final String IDENTITIES_ROLE = Feature.WRITE_IDENTITIES.text();
+  private static final List<Feature> FEATURE_ROLES =
+      List.of(Feature.WRITE_IDENTITIES, Feature.RING_IDENTITY);
 
   /** The cluster roles that identify this start, in each version. */
   List<String> roles() {
@@ -30,7 +32,14 @@ public record NodeStart(NodeId id, long startCount) {
 
   /** The cluster roles of this start in this version. */
   public List<String> ownRoles() {
-    return Stream.concat(roles().stream(), Stream.of(IDENTITIES_ROLE)).toList();
+    return Stream.concat(roles().stream(), FEATURE_ROLES.stream().map(Feature::text)).toList();
+  }
+
+  /** The features that the roles of a cluster member name. */
+  static Set<Feature> featuresOf(Set<String> roles) {
+    return FEATURE_ROLES.stream()
+        .filter(it -> roles.contains(it.text()))
+        .collect(Collectors.toSet());
   }
 
   /** The cluster role that names a start. */

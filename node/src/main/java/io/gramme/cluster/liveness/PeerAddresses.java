@@ -28,6 +28,7 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
    * One peer.
    *
    * @param address of its actors
+   * @param paths of its actors
    * @param startCount the number of the start with that address
    * @param features those that the start is known to support
    * @param answeredMillis the time of the last answer of that start, by a monotonic clock
@@ -37,6 +38,7 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
    */
   record Entry(
       String address,
+      RingPaths paths,
       long startCount,
       Set<Feature> features,
       long answeredMillis,
@@ -52,8 +54,8 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
     private static final long VALID_MILLIS = 2_500;
 
     /** A start that has not answered a probe. */
-    static Entry reported(String address, long startCount, Set<Feature> features) {
-      return new Entry(address, startCount, Set.copyOf(features), NEVER, 0, NOT_SUSPECTED);
+    static Entry reported(String address, RingPaths paths, long startCount, Set<Feature> features) {
+      return new Entry(address, paths, startCount, Set.copyOf(features), NEVER, 0, NOT_SUSPECTED);
     }
 
     boolean hasAnswered() {
@@ -97,6 +99,7 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
           ? this
           : new Entry(
               address,
+              paths,
               startCount,
               features,
               answeredMillis,
@@ -106,12 +109,12 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
 
     private Entry missed() {
       return new Entry(
-          address, startCount, features, answeredMillis, missedProbes + 1, suspectedMillis);
+          address, paths, startCount, features, answeredMillis, missedProbes + 1, suspectedMillis);
     }
   }
 
   /** Adds the answer of a peer to a probe. */
-  PeerAddresses answered(ProbeAnswer answer, long nowMillis) {
+  PeerAddresses answered(ProbeAnswer answer, RingPaths paths, long nowMillis) {
     Entry before = byId.get(answer.id());
     boolean isSame = before != null && before.startCount() == answer.startCount();
     long suspectedMillis = isSame ? before.suspectedMillis() : Entry.NOT_SUSPECTED;
@@ -119,6 +122,7 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
         answer.id(),
         new Entry(
             answer.address(),
+            paths,
             answer.startCount(),
             Set.copyOf(answer.features()),
             nowMillis,
@@ -131,17 +135,17 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
    * features of the last one end. Only reap marks stay until the answer: a peer without them makes
    * reaping omit the marks of all members.
    */
-  PeerAddresses reported(NodeStart start, String address, boolean hasIdentitiesRole) {
+  PeerAddresses reported(NodeStart start, String address, RingPaths paths, Set<Feature> ofRoles) {
     long startCount = start.startCount();
     Entry before = byId.get(start.id());
     boolean isSame =
         before != null && before.startCount() == startCount && before.address().equals(address);
     if (isSame) return this;
     Set<Feature> features = EnumSet.noneOf(Feature.class);
-    if (hasIdentitiesRole) features.add(Feature.WRITE_IDENTITIES);
+    features.addAll(ofRoles);
     if (before != null && before.features().contains(Feature.REAP_MARKS))
       features.add(Feature.REAP_MARKS);
-    return with(start.id(), Entry.reported(address, startCount, features));
+    return with(start.id(), Entry.reported(address, paths, startCount, features));
   }
 
   /** Adds probes that these peers have not answered. */

@@ -1,7 +1,7 @@
 package io.gramme.cluster.liveness;
 
 import io.gramme.core.model.NodeId;
-import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /**
  * The nodes to probe and their HTTP addresses, from the ring and the address book.
  *
- * @param root the first version of the ring; {@link RingId#NONE} if there is none
+ * @param identity of the ring; {@link RingIdentity#NONE} if there is none
  * @param epoch of the current ring; 0 if there is none
  * @param members the number of participants of the ring, with this node if it is one
  * @param participants the addresses of the other participants
@@ -19,7 +19,7 @@ import java.util.TreeMap;
  *     peer rejects it
  */
 public record PeerEndpoints(
-    RingId root,
+    RingIdentity identity,
     long epoch,
     int members,
     Map<NodeId, String> participants,
@@ -28,12 +28,19 @@ public record PeerEndpoints(
 
   /** The value for a node without a ring. */
   public static final PeerEndpoints NONE =
-      new PeerEndpoints(RingId.NONE, 0, 0, Map.of(), Map.of(), false);
+      new PeerEndpoints(RingIdentity.NONE, 0, 0, Map.of(), Map.of(), false);
 
   /** Sorts the nodes, because {@link PeerTable} probes them in this order. */
   public PeerEndpoints {
     participants = Collections.unmodifiableSortedMap(new TreeMap<>(participants));
     guests = Collections.unmodifiableSortedMap(new TreeMap<>(guests));
+  }
+
+  /** The participant with an HTTP address, if there is one. */
+  Optional<NodeId> participantAt(String http) {
+    return participants.keySet().stream()
+        .filter(id -> participants.get(id).equals(http))
+        .findFirst();
   }
 
   /** The HTTP address of a node, if it is one of those to probe. */

@@ -2,6 +2,7 @@ package io.gramme.cluster.liveness;
 
 import io.gramme.core.machine.Step;
 import io.gramme.core.model.BuildVersion;
+import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,6 +78,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
    * @param refuses checks whether no process listens at the HTTP address of a node; may block for a
    *     second
    * @param disk of this node
+   * @param syncMark that of its disk
    * @param formats the current formats of this node
    * @param probeEvery the interval of probes; four times as long while the cluster contains the
    *     whole ring
@@ -95,6 +97,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
       PeerProbe probe,
       Predicate<String> refuses,
       OwnDisk disk,
+      LongSupplier syncMark,
       Supplier<FormatVersions> formats,
       Duration probeEvery,
       LongSupplier upMillis,
@@ -230,7 +233,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
             .toList();
     for (ProbeAnswer answer : answers) update(peerTable.answered(answer, now()));
     Set<NodeId> silent = new HashSet<>(message.asked());
-    message.answers().forEach(answer -> silent.remove(answer.id()));
+    message.answers().forEach(answer -> silent.remove(peerTable.subjectOf(answer)));
     update(peerTable.missed(message.asked(), silent));
     Bootstrap.ProbeResults results =
         new Bootstrap.ProbeResults(
@@ -357,8 +360,8 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
   private void onReported(NodeStart reported, Member member) {
     boolean isSelf = reported.id().equals(dependencies.bootstrapSelf().self());
     cluster.removeEarlierStarts(reported, isSelf);
-    boolean hasIdentitiesRole = member.hasRole(NodeStart.IDENTITIES_ROLE);
-    update(peerTable.reported(reported, member.address().toString(), hasIdentitiesRole));
+    Set<Feature> features = NodeStart.featuresOf(member.getRoles());
+    update(peerTable.reported(reported, member.address().toString(), features));
   }
 
   /** Checks whether the suspected peers still listen. */
@@ -419,12 +422,13 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
         dependencies.descriptor().http(),
         dependencies.descriptor().directoryId(),
         peerTable.endpoints().epoch(),
-        peerTable.endpoints().root(),
+        peerTable.endpoints().identity(),
         peerTable.formats(),
         BuildVersion.OURS.number(),
         cluster.downAddresses(),
         disk.mark(),
-        disk.isEmptied());
+        disk.isEmptied(),
+        dependencies.syncMark().getAsLong());
   }
 
   private void update(PeerTable next) {

@@ -1,6 +1,8 @@
 package io.gramme.cluster.liveness;
 
+import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -57,40 +59,65 @@ record PeerTable(
     SortedMap<NodeId, ProbeAnswer> known = new TreeMap<>(lastAnswers);
     known.keySet().removeIf(isProbed.negate());
     return new PeerTable(
-        changed, addresses.only(isProbed), Collections.unmodifiableSortedMap(known), formats);
+            changed, addresses.only(isProbed), Collections.unmodifiableSortedMap(known), formats)
+        .withoutRejected();
   }
 
   /** Changes the formats of this node, and removes the addresses of peers that it now rejects. */
   PeerTable withFormats(FormatVersions changed) {
-    PeerTable next = new PeerTable(endpoints, addresses, lastAnswers, changed);
-    return new PeerTable(
-        endpoints, addresses.only(id -> !next.isRejected(id)), lastAnswers, changed);
+    return new PeerTable(endpoints, addresses, lastAnswers, changed).withoutRejected();
+  }
+
+  private PeerTable withoutRejected() {
+    return new PeerTable(endpoints, addresses.only(id -> !isRejected(id)), lastAnswers, formats);
   }
 
   /** Adds the answer of a node to a probe. */
   PeerTable answered(ProbeAnswer answer, long nowMillis) {
-    NodeId peer = answer.id();
+    NodeId peer = subjectOf(answer);
     if (endpoints.of(peer).isEmpty()) return this;
     PeerAddresses updatedAddresses =
         refusal(answer).isPresent()
             ? addresses.only(id -> !id.equals(peer))
-            : addresses.answered(answer, nowMillis);
-    return new PeerTable(endpoints, updatedAddresses, withLast(answer), formats);
+            : addresses.answered(answer, pathsOf(answer), nowMillis);
+    return new PeerTable(endpoints, updatedAddresses, withLast(peer, answer), formats);
+  }
+
+  /** The node that an answer concerns. The ids of another ring say nothing about this one. */
+  NodeId subjectOf(ProbeAnswer answer) {
+    return isOfAnotherRing(answer)
+        ? endpoints.participantAt(answer.http()).orElse(answer.id())
+        : answer.id();
+  }
+
+  private boolean isOfAnotherRing(ProbeAnswer answer) {
+    return endpoints.identity().excludes(answer.ring());
+  }
+
+  private RingPaths pathsOf(ProbeAnswer answer) {
+    if (!answer.formats().supports(Feature.RING_IDENTITY)) return RingPaths.DIRECT;
+    return answer.ring().isNone() && endpoints.participants().containsKey(answer.id())
+        ? RingPaths.ofEmptyMember(endpoints.identity())
+        : RingPaths.of(answer.ring());
   }
 
   /** Most answers do not change, and a large ring has many. */
-  private SortedMap<NodeId, ProbeAnswer> withLast(ProbeAnswer answer) {
-    if (answer.equals(lastAnswers.get(answer.id()))) return lastAnswers;
+  private SortedMap<NodeId, ProbeAnswer> withLast(NodeId peer, ProbeAnswer answer) {
+    if (answer.equals(lastAnswers.get(peer))) return lastAnswers;
     SortedMap<NodeId, ProbeAnswer> known = new TreeMap<>(lastAnswers);
-    known.put(answer.id(), answer);
+    known.put(peer, answer);
     return Collections.unmodifiableSortedMap(known);
   }
 
   /** Adds a start of a node that the Pekko cluster reports. */
-  PeerTable reported(NodeStart reported, String address, boolean hasIdentitiesRole) {
+  PeerTable reported(NodeStart reported, String address, Set<Feature> ofRoles) {
     if (endpoints.of(reported.id()).isEmpty() || isRejected(reported.id())) return this;
+    RingPaths paths =
+        ofRoles.contains(Feature.RING_IDENTITY)
+            ? RingPaths.of(endpoints.identity())
+            : RingPaths.DIRECT;
     return new PeerTable(
-        endpoints, addresses.reported(reported, address, hasIdentitiesRole), lastAnswers, formats);
+        endpoints, addresses.reported(reported, address, paths, ofRoles), lastAnswers, formats);
   }
 
   private boolean isRejected(NodeId id) {
@@ -98,7 +125,7 @@ record PeerTable(
   }
 
   private Optional<String> refusal(ProbeAnswer answer) {
-    return answer.refusal(endpoints.root(), formats);
+    return answer.refusal(endpoints.identity(), formats);
   }
 
   /** The answers of participants of the ring with a supported wire format. */
@@ -109,14 +136,19 @@ record PeerTable(
         .toList();
   }
 
-  /** The reasons why {@code later} rejects nodes, if their answers or its formats have changed. */
+  /** The reasons why {@code later} rejects nodes, unless this table has them too. */
   List<String> newRefusals(PeerTable later) {
-    boolean hasNewFormats = !formats.equals(later.formats);
-    return later.lastAnswers.values().stream()
-        .filter(answer -> hasNewFormats || !answer.equals(lastAnswers.get(answer.id())))
-        .map(later::refusal)
-        .flatMap(Optional::stream)
-        .toList();
+    boolean hasSameRules =
+        formats.equals(later.formats) && endpoints.identity().equals(later.endpoints.identity());
+    List<String> reasons = new ArrayList<>();
+    later.lastAnswers.forEach(
+        (id, answer) -> {
+          Optional<ProbeAnswer> before = Optional.ofNullable(lastAnswers.get(id));
+          if (hasSameRules && before.filter(answer::equals).isPresent()) return;
+          Optional<String> reason = later.refusal(answer);
+          if (!reason.equals(before.flatMap(this::refusal))) reason.ifPresent(reasons::add);
+        });
+    return reasons;
   }
 
   /**
@@ -136,7 +168,8 @@ record PeerTable(
                 entry.isReachable(reports.apply(entry), nowMillis),
                 false,
                 entry.hasAnswered(),
-                entry.features()));
+                entry.features(),
+                entry.paths()));
   }
 
   /**
@@ -147,9 +180,19 @@ record PeerTable(
    */
   PeerTable missed(Set<NodeId> probed, Set<NodeId> silent) {
     boolean isIsolated = (probed.size() - silent.size()) * MIN_ANSWERING_DIVISOR < probed.size();
-    return isIsolated
-        ? this
-        : new PeerTable(endpoints, addresses.missed(silent), lastAnswers, formats);
+    return new PeerTable(
+        endpoints,
+        isIsolated ? addresses : addresses.missed(silent),
+        withoutOtherRings(silent),
+        formats);
+  }
+
+  /** The status must not name a node of another ring that has stopped. */
+  private SortedMap<NodeId, ProbeAnswer> withoutOtherRings(Set<NodeId> silent) {
+    if (silent.isEmpty()) return lastAnswers;
+    SortedMap<NodeId, ProbeAnswer> known = new TreeMap<>(lastAnswers);
+    known.entrySet().removeIf(it -> silent.contains(it.getKey()) && isOfAnotherRing(it.getValue()));
+    return Collections.unmodifiableSortedMap(known);
   }
 
   /**

@@ -27,8 +27,9 @@ public record Peers(Map<NodeId, Peer> byId) {
    * @param isReachable according to this node only (Dynamo §4.8: failure detection is local)
    * @param isSuspected whether the peer became unreachable a moment ago, so that it may be alive
    * @param hasAnswered whether this start of the peer has answered a probe
-   * @param features those that the peer is known to support. Before its answer, only {@link
-   *     Feature#WRITE_IDENTITIES} and {@link Feature#REAP_MARKS} can be known
+   * @param features those that the peer is known to support. Before its answer, only those of its
+   *     cluster roles and {@link Feature#REAP_MARKS} can be known
+   * @param paths lead to its actors only while the address belongs to this ring
    */
   public record Peer(
       NodeId id,
@@ -36,10 +37,22 @@ public record Peers(Map<NodeId, Peer> byId) {
       boolean isReachable,
       boolean isSuspected,
       boolean hasAnswered,
-      Set<Feature> features) {
+      Set<Feature> features,
+      RingPaths paths) {
 
     public Peer {
       features = Set.copyOf(features);
+    }
+
+    /** A peer whose actors have direct paths. */
+    public Peer(
+        NodeId id,
+        String address,
+        boolean isReachable,
+        boolean isSuspected,
+        boolean hasAnswered,
+        Set<Feature> features) {
+      this(id, address, isReachable, isSuspected, hasAnswered, features, RingPaths.DIRECT);
     }
 
     /** A peer of this version that has not answered a probe. */
@@ -58,7 +71,7 @@ public record Peers(Map<NodeId, Peer> byId) {
     }
 
     Peer suspected(boolean isTrue) {
-      return new Peer(id, address, isReachable, isTrue, hasAnswered, features);
+      return new Peer(id, address, isReachable, isTrue, hasAnswered, features, paths);
     }
   }
 

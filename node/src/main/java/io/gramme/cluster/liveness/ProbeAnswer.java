@@ -5,6 +5,8 @@ import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
+import io.gramme.documents.NodeSelf;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -20,14 +22,15 @@ import java.util.Set;
  * @param http the HTTP address for other nodes, {@code host:port}
  * @param directoryId the id of its data directory
  * @param ringEpoch the epoch of its current ring; 0 if it has none
- * @param ringRoot the first version of that ring; {@link RingId#NONE} if it has none, or if an
- *     earlier version of Gramme sent the answer
+ * @param ring the identity of that ring; {@link RingIdentity#NONE} if it has none, or if an earlier
+ *     version of Gramme sent the answer
  * @param formats the formats that it uses
  * @param version the version of its program; empty if an earlier version of Gramme sent the answer
  * @param downAddresses addresses of earlier starts of any node that its cluster has not removed
  *     yet. A node with such an address cannot join
  * @param mark the highest reap mark of its disk
  * @param isEmptied whether it started without data and its peers have not restored it yet
+ * @param syncMark grows while its disk syncs votes; 0 if it has none
  */
 public record ProbeAnswer(
     NodeId id,
@@ -38,12 +41,16 @@ public record ProbeAnswer(
     String http,
     String directoryId,
     long ringEpoch,
-    RingId ringRoot,
+    RingIdentity ring,
     FormatVersions formats,
     String version,
     Set<String> downAddresses,
     ReapMark mark,
-    boolean isEmptied) {
+    boolean isEmptied,
+    long syncMark) {
+
+  /** The words by which the status recognizes this {@link #refusal}. */
+  public static final String OF_ANOTHER_RING = " of another ring answers at ";
 
   public ProbeAnswer {
     downAddresses = Set.copyOf(downAddresses);
@@ -61,34 +68,38 @@ public record ProbeAnswer(
         "",
         "",
         0,
-        RingId.NONE,
+        RingIdentity.NONE,
         FormatVersions.OURS,
         BuildVersion.OURS.number(),
         Set.of(),
         ReapMark.UNKNOWN,
-        false);
+        false,
+        0);
   }
 
   /**
    * The reason why this node is not a valid peer: it has another wire format, or it belongs to
    * another ring and uses the address of a former peer.
    *
-   * @param root of the ring of the node that asks; {@link RingId#NONE} if it has none
+   * @param ofAsker the ring of the node that asks
    * @param ours the formats of the node that asks
    */
-  public Optional<String> refusal(RingId root, FormatVersions ours) {
-    return isOfAnotherRing(root)
-        ? Optional.of("a node " + id + " of another ring answers at " + http)
+  public Optional<String> refusal(RingIdentity ofAsker, FormatVersions ours) {
+    return ofAsker.excludes(ring)
+        ? Optional.of(
+            "a node %s%s%s (ring %s instead of %s)"
+                .formatted(id, OF_ANOTHER_RING, http, ring, ofAsker))
         : formats.refusal(id, ours);
   }
 
   /**
-   * Whether both nodes have a ring, and these differ.
+   * The ring that a response names.
    *
-   * @param root of the ring of the node that asks; {@link RingId#NONE} if it has none
+   * @throws IllegalArgumentException if it is malformed
    */
-  public boolean isOfAnotherRing(RingId root) {
-    return !root.equals(RingId.NONE) && !ringRoot.equals(RingId.NONE) && !ringRoot.equals(root);
+  public static RingIdentity ringOf(NodeSelf node) {
+    return new RingIdentity(
+        node.ringRoot().map(RingId::new).orElse(RingId.NONE), node.ringFounders().orElse(""));
   }
 
   /** Whether this start of a node has sent the answer, and no other process with its id. */

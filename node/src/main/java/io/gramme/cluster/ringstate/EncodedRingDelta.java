@@ -10,6 +10,7 @@ import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import io.gramme.core.ring.RingVersion;
 import io.gramme.core.ring.TransferMarks;
 import io.gramme.core.ring.plan.Change;
@@ -25,10 +26,11 @@ import java.util.TreeMap;
  * the merged delta. A snapshot contains the whole {@link RingState}.
  *
  * @param format of the other fields, at most {@link #FORMAT}
- * @param root the first version of the ring, in hexadecimal digits
+ * @param root of the {@link RingIdentity}, in hexadecimal digits
  * @param versions each in its binary form
  * @param progress the transfer marks in their binary form; empty if there are none
  * @param support the features of nodes. Released versions neither write nor read this field
+ * @param founders of the identity. Versions up to 0.4.0 ignore this field
  */
 public record EncodedRingDelta(
     int format,
@@ -37,7 +39,8 @@ public record EncodedRingDelta(
     byte[] progress,
     List<NodeLocation> addresses,
     Changes staged,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<NodeFeatures> support)
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<NodeFeatures> support,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) String founders)
     implements ControlMessage {
 
   /** The format that this version writes. It reads all earlier ones. */
@@ -45,6 +48,7 @@ public record EncodedRingDelta(
 
   public EncodedRingDelta {
     support = Objects.requireNonNullElse(support, List.of());
+    founders = Objects.requireNonNullElse(founders, "");
   }
 
   /** The features of one start of a node. */
@@ -87,7 +91,8 @@ public record EncodedRingDelta(
         changes(delta.staged()),
         delta.support().entries().entrySet().stream()
             .map(each -> features(each.getKey(), each.getValue()))
-            .toList());
+            .toList(),
+        delta.identity().founders());
   }
 
   private static NodeFeatures features(NodeId node, MemberSupport.Entry entry) {
@@ -162,7 +167,8 @@ public record EncodedRingDelta(
               addresses,
               each -> new NodeId(each.node()),
               each -> new NodeAddress(each.startCount(), each.directoryId(), each.http()));
-      return new RingDelta(rootOf(all), all, marks(), book, stagedChanges(), memberSupport());
+      RingIdentity identity = new RingIdentity(rootOf(all), founders);
+      return new RingDelta(identity, all, marks(), book, stagedChanges(), memberSupport());
     } catch (IllegalArgumentException e) {
       throw new MalformedBytesException("invalid ring state: " + e);
     }

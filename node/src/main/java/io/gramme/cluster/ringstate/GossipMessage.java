@@ -19,12 +19,12 @@ public record GossipMessage(RingDigest digest, RingDelta delta, int turn) {
 
   /** The first message, which only compares the states. */
   public static GossipMessage opening(RingState state) {
-    return new GossipMessage(state.digest(), RingDelta.about(state.root()), 0);
+    return new GossipMessage(state.digest(), RingDelta.about(state.identity()), 0);
   }
 
   /** A message that sends a new change at once. */
   public static GossipMessage broadcast(RingState state, RingDelta delta) {
-    return new GossipMessage(state.digest(), delta, 0);
+    return new GossipMessage(state.digest(), delta.with(state.identity()), 0);
   }
 
   /** Whether the sender can belong to the same ring. */

@@ -6,7 +6,7 @@ import io.gramme.cluster.liveness.FormatVersions;
 import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
-import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
@@ -55,12 +55,12 @@ public record MemberSupport(SortedMap<NodeId, Entry> entries) {
   /**
    * What nodes have reported in their answers to probes.
    *
-   * @param root the first version of this ring; a node of another ring may have a member's id
+   * @param ring that of this node; a node of another ring may have a member's id
    */
-  public static MemberSupport of(Collection<ProbeAnswer> answers, RingId root) {
+  public static MemberSupport of(Collection<ProbeAnswer> answers, RingIdentity ring) {
     SortedMap<NodeId, Entry> entries = new TreeMap<>();
     for (ProbeAnswer answer : answers)
-      if (!answer.isOfAnotherRing(root))
+      if (!ring.excludes(answer.ring()))
         entries.put(answer.id(), new Entry(answer.startCount(), answer.formats().features()));
     return new MemberSupport(entries);
   }

@@ -1,6 +1,7 @@
 package io.gramme.cluster.ringstate;
 
 import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import io.gramme.core.ring.RingVersion;
 import io.gramme.core.ring.TransferMarks;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.List;
 /**
  * A part of a {@link RingState} for another node to merge.
  *
- * @param root the first version of the ring
+ * @param identity of the ring, as far as the sender has it
  * @param versions oldest first; empty if the receiver has the current one
  * @param marks the transfer marks of a version; none if its {@code of} is {@link RingId#NONE}
  * @param addresses of any nodes
@@ -16,7 +17,7 @@ import java.util.List;
  * @param support the features of any nodes
  */
 public record RingDelta(
-    RingId root,
+    RingIdentity identity,
     List<RingVersion> versions,
     TransferMarks marks,
     AddressBook addresses,
@@ -29,8 +30,13 @@ public record RingDelta(
 
   /** An empty delta of a ring. */
   public static RingDelta about(RingId root) {
+    return about(RingIdentity.of(root));
+  }
+
+  /** A delta that contains only the identity. */
+  public static RingDelta about(RingIdentity identity) {
     return new RingDelta(
-        root,
+        identity,
         List.of(),
         TransferMarks.none(RingId.NONE),
         AddressBook.EMPTY,
@@ -38,7 +44,11 @@ public record RingDelta(
         MemberSupport.EMPTY);
   }
 
-  /** Whether it contains nothing to merge, as in most messages of a steady ring. */
+  public RingId root() {
+    return identity.root();
+  }
+
+  /** Whether it contains only the identity, as in most messages of a steady ring. */
   boolean isEmpty() {
     return versions.isEmpty()
         && marks.isEmpty()
@@ -47,28 +57,33 @@ public record RingDelta(
         && staged.equals(StagedChanges.none(RingId.NONE));
   }
 
+  /** Replaces the identity. */
+  RingDelta with(RingIdentity identity) {
+    return new RingDelta(identity, versions, marks, addresses, staged, support);
+  }
+
   /** Replaces the versions by this one. */
   public RingDelta with(RingVersion version) {
-    return new RingDelta(root, List.of(version), marks, addresses, staged, support);
+    return new RingDelta(identity, List.of(version), marks, addresses, staged, support);
   }
 
   /** Replaces the transfer marks. */
   public RingDelta with(TransferMarks marks) {
-    return new RingDelta(root, versions, marks, addresses, staged, support);
+    return new RingDelta(identity, versions, marks, addresses, staged, support);
   }
 
   /** Replaces the addresses. */
   public RingDelta with(AddressBook book) {
-    return new RingDelta(root, versions, marks, book, staged, support);
+    return new RingDelta(identity, versions, marks, book, staged, support);
   }
 
   /** Replaces the staged changes. */
   public RingDelta with(StagedChanges staged) {
-    return new RingDelta(root, versions, marks, addresses, staged, support);
+    return new RingDelta(identity, versions, marks, addresses, staged, support);
   }
 
   /** Replaces the features of nodes. */
   public RingDelta with(MemberSupport support) {
-    return new RingDelta(root, versions, marks, addresses, staged, support);
+    return new RingDelta(identity, versions, marks, addresses, staged, support);
   }
 }

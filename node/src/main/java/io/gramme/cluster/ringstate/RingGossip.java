@@ -21,7 +21,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -120,7 +119,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
    * @param keeper stores the ring state of this node
    * @param endpoints receives the nodes to probe when they change
    * @param membershipStatus receives the status of this node when it changes
-   * @param earlierStart receives the number of another start of this node that a peer knows
+   * @param accepted receives the reply of each peer that accepts this node
    */
   public record Dependencies(
       NodeDescriptor self,
@@ -131,7 +130,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
       ActorRef<RingProtocol.Command> keeper,
       Consumer<PeerEndpoints> endpoints,
       Consumer<MembershipStatus> membershipStatus,
-      LongConsumer earlierStart) {
+      Consumer<IntroductionReply> accepted) {
 
     public Dependencies {
       seeds = List.copyOf(seeds);
@@ -155,6 +154,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
   private RingState state = RingState.BLANK;
   private AddressBook hosts = AddressBook.EMPTY;
   private boolean isStateRead;
+  private long turns;
   private String waiting;
   private PeerEndpoints endpoints = PeerEndpoints.NONE;
   private MembershipStatus membershipStatus = MembershipStatus.UNKNOWN;
@@ -212,7 +212,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
             .warn(
                 "Ignoring gossip of node {}: it belongs to another ring, {}",
                 gossip.from(),
-                gossip.digest());
+                gossip.digest().identity());
       } else if (rules.mayMerge(state, message.delta())) {
         merge(message.delta(), now -> new Merged(message, now, gossip.replyTo()));
       } else {
@@ -284,7 +284,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
 
   private Behavior<Command> onIntroduced(Introduced message) {
     boolean isAccepted = message.reply().objection().isEmpty();
-    if (isAccepted) dependencies.earlierStart().accept(message.reply().earlierStart());
+    if (isAccepted) dependencies.accepted().accept(message.reply());
     gossipSender.onIntroductionReply(message.reply(), state);
     return update();
   }
@@ -292,18 +292,23 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
   private Behavior<Command> onGossipDue(GossipDue message) {
     gossipSender.sendPeriodic(state);
     storeSupport();
+    new IdentityProposal(dependencies.self(), endpoints, ++turns)
+        .after(answers)
+        .ifPresent(delta -> merge(delta, now -> new Broadcast(delta)));
     return update();
   }
 
   @Override
   public void introduce(NodeId peer) {
-    refsOfPeers.on(peer, peers).tell(new Introduce(dependencies.self(), introductionReplies));
+    refsOfPeers
+        .forGossip(peer, peers)
+        .tell(new Introduce(dependencies.self(), introductionReplies));
   }
 
   @Override
   public void send(Collection<NodeId> receivers, GossipMessage message) {
     Gossip gossip = gossip(message);
-    for (NodeId peer : receivers) gossips.on(peer, peers).tell(gossip);
+    for (NodeId peer : receivers) gossips.forGossip(peer, peers).tell(gossip);
   }
 
   private Gossip gossip(GossipMessage message) {

@@ -48,6 +48,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
@@ -129,6 +130,7 @@ public final class RingKeeper
    * @param state receives the ring state after recovery and after each change
    * @param delta receives each change that this node made, after {@code state}; all peers need it
    * @param rejected receives the running processes that this node has rejected for their id
+   * @param syncMarks returns the highest known sync mark of a data directory
    */
   public record Dependencies(
       NodeDescriptor self,
@@ -139,7 +141,8 @@ public final class RingKeeper
       Consumer<Ring> ring,
       Consumer<RingState> state,
       Consumer<RingDelta> delta,
-      Consumer<List<NodeDescriptor>> rejected) {}
+      Consumer<List<NodeDescriptor>> rejected,
+      ToLongFunction<String> syncMarks) {}
 
   private static final int SNAPSHOT_EVERY = 100;
 
@@ -470,7 +473,10 @@ public final class RingKeeper
                 done ->
                     replyTo.tell(
                         new IntroductionReply(
-                            self, "", earlierStarts.getOrDefault(newcomer.id(), 0L)))),
+                            self,
+                            "",
+                            earlierStarts.getOrDefault(newcomer.id(), 0L),
+                            dependencies.syncMarks().applyAsLong(newcomer.directoryId())))),
         message -> replyTo.tell(new IntroductionReply(self, message)));
   }
 

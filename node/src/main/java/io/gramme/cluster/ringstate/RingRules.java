@@ -9,6 +9,7 @@ import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import io.gramme.core.ring.RingVersion;
 import io.gramme.core.ring.TransferMark;
 import io.gramme.core.ring.TransferMarks;
@@ -57,7 +58,11 @@ record RingRules(NodeDescriptor self) {
       RingVersion first =
           RingVersion.first(
               descriptors.stream().map(NodeDescriptor::member).toList(), partitions, replicas);
-      return new Accept(RingDelta.about(first.id()).with(first).with(addresses));
+      // Two copies of an empty directory have the same id, but their start counts follow the clock.
+      List<String> starts =
+          descriptors.stream().map(it -> it.directoryId() + "@" + it.startCount()).toList();
+      return new Accept(
+          RingDelta.about(RingIdentity.ofNew(first, starts)).with(first).with(addresses));
     } catch (IllegalArgumentException e) {
       return Refuse.because(e.getMessage());
     }
@@ -68,8 +73,8 @@ record RingRules(NodeDescriptor self) {
       RingSnapshot snapshot = RingSnapshot.of(bytes);
       if (state.isBlank() && !snapshot.contains(self.id()))
         return Refuse.because("the ring does not contain node " + self.id());
-      if (!state.isBlank() && !state.root().equals(snapshot.delta().root()))
-        return Refuse.because("node " + self.id() + " has another ring, with root " + state.root());
+      if (state.identity().excludes(snapshot.delta().identity()))
+        return Refuse.because("node " + self.id() + " has another ring, " + state.identity());
       return new Accept(snapshot.delta());
     } catch (MalformedBytesException e) {
       return Refuse.because(e.getMessage());
@@ -83,7 +88,7 @@ record RingRules(NodeDescriptor self) {
     if (state.isBlank()) return Refuse.because("node " + self.id() + " has no ring");
     try {
       RingDelta delta = RingSnapshot.of(bytes).delta();
-      if (!delta.root().equals(state.root()))
+      if (state.identity().excludes(delta.identity()))
         return Refuse.because(
             "node " + member.id() + " at " + member.http() + " belongs to another ring");
       return new Accept(delta.with(delta.addresses().with(member.id(), member.address())));
@@ -223,7 +228,7 @@ record RingRules(NodeDescriptor self) {
   /** The features in the answers of peers that the state lacks; empty if there are none. */
   Optional<RingDelta> newSupport(RingState state, Collection<ProbeAnswer> answers) {
     MemberSupport unknown =
-        MemberSupport.of(answers, state.root())
+        MemberSupport.of(answers, state.identity())
             .only(state.addresses().entries()::containsKey)
             .beyond(state.support());
     return Optional.of(RingDelta.about(state.root()).with(unknown)).filter(it -> !it.isEmpty());
@@ -248,14 +253,14 @@ record RingRules(NodeDescriptor self) {
     Optional<Ring> ring = state.ring();
     if (ring.isEmpty())
       return new PeerEndpoints(
-          RingId.NONE, 0, 0, endpoints(hosts, hosts.entries().keySet()), Map.of(), false);
+          RingIdentity.NONE, 0, 0, endpoints(hosts, hosts.entries().keySet()), Map.of(), false);
     Set<NodeId> all = ring.get().participants();
     Map<NodeId, String> participants = endpoints(state.addresses(), all);
     Map<NodeId, String> guests = endpoints(state.addresses(), state.addresses().entries().keySet());
     guests.keySet().removeAll(participants.keySet());
     boolean isAccepted = isAlone(state) || acceptance.isAccepted() && laterStart(state).isEmpty();
     return new PeerEndpoints(
-        state.root(),
+        state.identity(),
         ring.get().version().epoch(),
         all.size(),
         participants,

@@ -5,8 +5,11 @@ import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import io.gramme.core.ring.RingVersion;
 import io.gramme.core.ring.TransferMarks;
+import io.gramme.documents.RingExchange;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 
@@ -41,12 +44,17 @@ public record RingSnapshot(RingDelta delta) {
 
   /** The encoded snapshot, never empty. */
   public byte[] toBytes() {
+    return document().snapshot().orElseThrow();
+  }
+
+  /** The snapshot for a node of any version. */
+  public RingExchange document() {
     ByteWriter out = ByteWriter.growing(2048);
     out.writeByte(FORMAT).writeRaw(HexFormat.of().parseHex(delta.root().hex()));
     delta.versions().get(0).writeTo(out);
     delta.marks().writeTo(out);
     delta.addresses().writeTo(out);
-    return out.toByteArray();
+    return RingExchange.ofSnapshot(out.toByteArray(), delta.identity().founders());
   }
 
   /**
@@ -67,8 +75,10 @@ public record RingSnapshot(RingDelta delta) {
       RingVersion version = RingVersion.readFrom(in);
       TransferMarks marks = TransferMarks.readFrom(in);
       AddressBook addresses = AddressBook.readFrom(in);
-      in.expectEnd();
-      return new RingSnapshot(RingDelta.about(id).with(version).with(marks).with(addresses));
+
+      String founders = new String(in.readRest().bytes(), StandardCharsets.US_ASCII);
+      RingDelta delta = RingDelta.about(new RingIdentity(id, founders));
+      return new RingSnapshot(delta.with(version).with(marks).with(addresses));
     } catch (IllegalArgumentException e) {
       throw new MalformedBytesException("invalid ring snapshot: " + e.getMessage());
     }

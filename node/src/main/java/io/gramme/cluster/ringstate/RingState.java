@@ -4,6 +4,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingHistory;
 import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import io.gramme.core.ring.RingVersion;
 import java.util.HashSet;
 import java.util.List;
@@ -24,14 +25,15 @@ public final class RingState {
   /** The state of a node without a ring. */
   public static final RingState BLANK =
       new RingState(
-          RingId.NONE,
+          RingIdentity.NONE,
           List.of(),
           Optional.empty(),
           AddressBook.EMPTY,
           StagedChanges.none(RingId.NONE),
           MemberSupport.EMPTY);
 
-  private final RingId root;
+  private final RingIdentity identity;
+  private final Optional<String> id;
   private final List<RingVersion> versions;
   private final Optional<Ring> ring;
   private final AddressBook addresses;
@@ -42,13 +44,14 @@ public final class RingState {
   private volatile RingDigest digest;
 
   private RingState(
-      RingId root,
+      RingIdentity identity,
       List<RingVersion> versions,
       Optional<Ring> ring,
       AddressBook addresses,
       StagedChanges staged,
       MemberSupport support) {
-    this.root = root;
+    this.identity = identity;
+    this.id = identity.id().map(RingId::hex);
     this.versions = versions;
     this.ring = ring;
     this.addresses = addresses;
@@ -61,9 +64,18 @@ public final class RingState {
     return versions.isEmpty();
   }
 
-  /** The first version of the ring, which identifies it. */
+  public RingIdentity identity() {
+    return identity;
+  }
+
+  /** The {@link RingIdentity#id} as text. It is computed once, because requests compare it. */
+  public Optional<String> id() {
+    return id;
+  }
+
+  /** The part of the identity that all versions store. */
   public RingId root() {
-    return root;
+    return identity.root();
   }
 
   /** The current ring with its transfer marks; empty if there is none. */
@@ -107,9 +119,11 @@ public final class RingState {
    * staged changes of other versions, and addresses and features of unrelated nodes.
    */
   public RingState merge(RingDelta delta) {
-    if (delta.isEmpty() || !isBlank() && !root.equals(delta.root())) return this;
+    RingIdentity agreed = identity.merge(delta.identity());
+    if (identity.excludes(delta.identity()) || delta.isEmpty() && agreed.equals(identity))
+      return this;
     RingState adopted = this;
-    for (RingVersion version : delta.versions()) adopted = adopted.adopt(delta.root(), version);
+    for (RingVersion version : delta.versions()) adopted = adopted.adopt(version);
     if (adopted.isBlank()) return this;
     Ring before = adopted.ring.orElseThrow();
     Ring after = before.with(before.marks().merge(delta.marks()));
@@ -118,17 +132,17 @@ public final class RingState {
     AddressBook book = adopted.addresses.merge(delta.addresses()).only(relevant::contains);
     MemberSupport features = adopted.support.merge(delta.support()).only(relevant::contains);
     RingState merged =
-        new RingState(adopted.root, adopted.versions, Optional.of(after), book, changes, features);
+        new RingState(agreed, adopted.versions, Optional.of(after), book, changes, features);
     return merged.equals(this) ? this : merged;
   }
 
-  private RingState adopt(RingId otherRoot, RingVersion version) {
+  private RingState adopt(RingVersion version) {
     RingHistory after =
         isBlank() ? RingHistory.of(version) : new RingHistory(versions).adopt(version);
     if (after.versions().equals(versions)) return this;
     Ring next = Ring.of(version);
     return new RingState(
-        otherRoot,
+        identity,
         after.versions(),
         Optional.of(next),
         addresses,
@@ -147,7 +161,7 @@ public final class RingState {
 
   /** The whole state for other nodes, with the current version only. */
   public RingDelta everything() {
-    RingDelta delta = RingDelta.about(root);
+    RingDelta delta = RingDelta.about(identity);
     if (isBlank()) return delta;
     Ring now = ring.orElseThrow();
     return delta.with(now.version()).with(now.marks()).with(addresses).with(staged).with(support);
@@ -155,14 +169,14 @@ public final class RingState {
 
   /** The transfer marks only. */
   RingDelta marks() {
-    RingDelta delta = RingDelta.about(root);
+    RingDelta delta = RingDelta.about(identity);
     return ring.map(now -> delta.with(now.marks())).orElse(delta);
   }
 
   /** The whole state with all versions. */
   RingDelta history() {
     RingDelta delta = everything();
-    return new RingDelta(root, versions, delta.marks(), addresses, staged, support);
+    return new RingDelta(identity, versions, delta.marks(), addresses, staged, support);
   }
 
   /** A summary of this state, for comparison with another node. */
@@ -174,19 +188,20 @@ public final class RingState {
   private RingDigest computeDigest() {
     Ring now = ring.orElseThrow();
     return new RingDigest(
-        root,
+        root(),
         now.id(),
         now.version().epoch(),
         now.marks().digest(),
         addresses.digest(),
         staged.digest(),
-        support.digest());
+        support.digest(),
+        identity.founders());
   }
 
   /** The parts that a node with this digest lacks. Empty if that node has the later version. */
   public RingDelta deltaFor(RingDigest other) {
     RingDigest own = digest();
-    RingDelta delta = RingDelta.about(root);
+    RingDelta delta = RingDelta.about(identity);
     if (isBlank() || !own.isSameRing(other)) return delta;
     if (!own.version().equals(other.version()))
       return own.hasLaterVersionThan(other) ? everything() : delta;
@@ -200,7 +215,7 @@ public final class RingState {
   @Override
   public boolean equals(Object other) {
     return other instanceof RingState state
-        && root.equals(state.root)
+        && identity.equals(state.identity)
         && ring.equals(state.ring)
         && versions.equals(state.versions)
         && addresses.equals(state.addresses)
@@ -210,7 +225,7 @@ public final class RingState {
 
   @Override
   public int hashCode() {
-    return Objects.hash(root, ring, addresses, staged, support);
+    return Objects.hash(identity, ring, addresses, staged, support);
   }
 
   @Override

@@ -47,6 +47,11 @@ public final class NodeTls implements AutoCloseable {
      */
     boolean isAccepted(NodeId node);
 
+    /** Whether a response is from another ring, which can have the same ids and CA. */
+    default boolean isOfAnotherRing(NodeSelf node) {
+      return false;
+    }
+
     /** The other members. */
     Peers members();
   }
@@ -262,7 +267,7 @@ public final class NodeTls implements AutoCloseable {
         .flatMap(TlsReport::of)
         .ifPresent(
             report -> {
-              if (!membership.isAccepted(peer.get())) return;
+              if (!membership.isAccepted(peer.get()) || membership.isOfAnotherRing(self)) return;
               reports.put(peer.get(), new Received(report, System.nanoTime()));
               adopt(report.level());
             });

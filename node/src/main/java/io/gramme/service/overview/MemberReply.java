@@ -52,7 +52,8 @@ record MemberReply(
         known.version(),
         hintsWaiting,
         reported(),
-        installation);
+        installation,
+        known.remark());
   }
 
   private Condition condition(Ring ring) {

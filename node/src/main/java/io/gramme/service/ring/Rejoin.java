@@ -3,7 +3,7 @@ package io.gramme.service.ring;
 import io.gramme.cluster.ringstate.RingSnapshot;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.NodeId;
-import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import io.gramme.documents.Confirmation;
 import io.gramme.documents.HintStatus;
 import io.gramme.service.AdminResult;
@@ -32,18 +32,18 @@ public final class Rejoin {
   }
 
   /** Begins with the bytes of the seed's {@link RingSnapshot}. */
-  CompletionStage<AdminResult> begin(NodeId self, RingId root, byte[] ofSeed) {
+  CompletionStage<AdminResult> begin(NodeId self, RingIdentity ring, byte[] ofSeed) {
     try {
-      return begin(self, root, RingSnapshot.of(ofSeed));
+      return begin(self, ring, RingSnapshot.of(ofSeed));
     } catch (MalformedBytesException e) {
       return refused("the ring of the seed is unreadable: " + e.getMessage());
     }
   }
 
   /** The seed must confirm the leave, because another commit can have superseded it. */
-  private CompletionStage<AdminResult> begin(NodeId self, RingId root, RingSnapshot ofSeed) {
+  private CompletionStage<AdminResult> begin(NodeId self, RingIdentity ring, RingSnapshot ofSeed) {
     HintStatus stored = hints.get();
-    if (!ofSeed.delta().root().equals(root))
+    if (ring.excludes(ofSeed.delta().identity()))
       return refused(
           "node "
               + self

@@ -3,6 +3,7 @@ package io.gramme.service.ring;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.ringstate.RingProtocol;
+import io.gramme.cluster.ringstate.RingSnapshot;
 import io.gramme.cluster.ringstate.SeedClient;
 import io.gramme.cluster.tls.NodeTls;
 import io.gramme.config.NodeSettings.NewRingSettings;
@@ -324,7 +325,8 @@ public final class RingAdminService implements RingAdmin {
             reply ->
                 reply.result(
                     outcome ->
-                        RingExchange.ofSnapshot(((RingProtocol.SnapshotRead) outcome).snapshot())));
+                        RingSnapshot.of(((RingProtocol.SnapshotRead) outcome).snapshot())
+                            .document()));
   }
 
   @Override

@@ -5,7 +5,7 @@ import io.gramme.cluster.ringstate.MembershipStatus;
 import io.gramme.cluster.ringstate.RingProtocol;
 import io.gramme.cluster.ringstate.SeedClient;
 import io.gramme.core.model.Endpoint;
-import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import io.gramme.core.ring.plan.Change;
 import io.gramme.documents.Confirmation;
 import io.gramme.service.AdminResult;
@@ -37,7 +37,7 @@ record RingJoiner(
   }
 
   private CompletionStage<AdminResult> joinAgain(Endpoint seed) {
-    RingId root = view.state().root();
+    RingIdentity ring = view.state().identity();
     return seeds
         .ringSnapshot(seed.value())
         .thenCompose(
@@ -45,7 +45,7 @@ record RingJoiner(
                 bytes.isEmpty()
                     ? CompletableFuture.completedStage(
                         new AdminResult.NoAnswer("a member at " + seed))
-                    : rejoin.begin(self.id(), root, bytes.get()));
+                    : rejoin.begin(self.id(), ring, bytes.get()));
   }
 
   /** A member can use a seed only to find an unreachable member of its own ring. */

@@ -4,6 +4,7 @@ import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.cluster.ringstate.MembershipStatus;
+import io.gramme.cluster.ringstate.RingState;
 import io.gramme.cluster.ringstate.StagedChanges;
 import io.gramme.core.model.BuildVersion;
 import io.gramme.core.model.Key;
@@ -246,7 +247,7 @@ public final class NodeAdmin implements Admin {
 
   @Override
   public Optional<String> ringIdentity() {
-    return Optional.of(view.state()).filter(it -> !it.isBlank()).map(it -> it.root().hex());
+    return view.state().id();
   }
 
   @Override
@@ -286,7 +287,8 @@ public final class NodeAdmin implements Admin {
         isSelf ? descriptor.http() : new RingReport(view).http(id),
         isSelf ? BuildVersion.OURS.number() : versionOf(id),
         remark(id, member.isPresent()),
-        address.orElse(""));
+        address.orElse(""),
+        new RingReport(view).recipient(id));
   }
 
   /** The version of a peer's program; empty if it is unknown, or earlier than this field. */
@@ -298,7 +300,7 @@ public final class NodeAdmin implements Admin {
   private String remark(NodeId id, boolean isMember) {
     Optional<String> refusal =
         Optional.ofNullable(view.probeAnswers().get(id))
-            .flatMap(answer -> answer.refusal(view.state().root(), view.formats()));
+            .flatMap(answer -> answer.refusal(view.state().identity(), view.formats()));
     return refusal.orElse(isMember ? "" : "leaves after the transfer of its partitions");
   }
 
@@ -334,12 +336,16 @@ public final class NodeAdmin implements Admin {
 
   @Override
   public NodeSelf self() {
+    // In this order, so that a node that is reading its journal never appears without its ring.
+    boolean isRead = view.isStateRead();
+    RingState state = view.state();
     return new NodeSelf(
         descriptor.document(),
-        view.isStateRead() ? Optional.of(ringEpoch()) : Optional.empty(),
-        Optional.of(view.state()).filter(it -> !it.isBlank()).map(it -> it.root().hex()),
-        ringIdentity(),
-        Optional.of(newRingReplicas).filter(it -> view.state().isBlank()),
+        isRead ? Optional.of(ringEpoch()) : Optional.empty(),
+        Optional.of(state.root().hex()).filter(it -> !state.isBlank()),
+        Optional.of(state.identity().founders()).filter(it -> !it.isEmpty()),
+        state.id(),
+        Optional.of(newRingReplicas).filter(it -> state.isBlank()),
         view.formats().document(),
         BuildVersion.OURS.number(),
         BuildVersion.OURS.commit(),
@@ -364,7 +370,8 @@ public final class NodeAdmin implements Admin {
                     Optional.of(self.downAddresses().stream().sorted().toList()),
                     Optional.of(self.mark().stored()),
                     Optional.of(self.mark().agreed()),
-                    Optional.of(self.isEmptied())))
+                    Optional.of(self.isEmptied()),
+                    Optional.of(self.syncMark()).filter(it -> it > 0)))
         .orElse(NodeSelf.Cluster.NONE);
   }
 }

@@ -14,7 +14,7 @@ import io.gramme.cluster.liveness.Bootstrap.Self;
 import io.gramme.core.machine.Step;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
-import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -255,12 +255,13 @@ class BootstrapTest {
         "",
         "",
         0,
-        RingId.NONE,
+        RingIdentity.NONE,
         FormatVersions.OURS,
         "",
         Set.of(from),
         ReapMark.UNKNOWN,
-        false);
+        false,
+        0);
   }
 
   private static String address(NodeId id) {

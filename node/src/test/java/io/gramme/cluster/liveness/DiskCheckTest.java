@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
-import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,10 +18,10 @@ class DiskCheckTest {
 
   private static final PeerEndpoints RING =
       new PeerEndpoints(
-          RingId.NONE, 1, 3, Map.of(BOB, "bob:8098", CAT, "cat:8098"), Map.of(), true);
+          RingIdentity.NONE, 1, 3, Map.of(BOB, "bob:8098", CAT, "cat:8098"), Map.of(), true);
 
   private static final PeerEndpoints AFTER_JOIN =
-      new PeerEndpoints(RingId.NONE, 2, 3, RING.participants(), Map.of(), true);
+      new PeerEndpoints(RingIdentity.NONE, 2, 3, RING.participants(), Map.of(), true);
 
   @Test
   void setsDataAsideThatIsOlderThanAReapedDelete() {
@@ -195,11 +195,12 @@ class DiskCheckTest {
         id + ":8098",
         "disk",
         ring.epoch(),
-        RingId.NONE,
+        RingIdentity.NONE,
         FormatVersions.OURS,
         "",
         Set.of(),
         mark,
-        isEmptied);
+        isEmptied,
+        0);
   }
 }

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.typesafe.config.ConfigFactory;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
-import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -85,7 +85,8 @@ class PeerMonitorTest {
     await().until(hasBegun::isDone);
     ann.tell(
         new PeerMonitor.EndpointsChanged(
-            new PeerEndpoints(RingId.NONE, 1, 2, Map.of(BOB, "127.0.0.1:1"), Map.of(), true)));
+            new PeerEndpoints(
+                RingIdentity.NONE, 1, 2, Map.of(BOB, "127.0.0.1:1"), Map.of(), true)));
   }
 
   private PeerMonitor.Dependencies dependencies() {
@@ -100,6 +101,7 @@ class PeerMonitorTest {
         },
         address -> false,
         new MemoryDisk(ReapMark.NEW),
+        () -> 0,
         () -> FormatVersions.OURS,
         ages,
         System::currentTimeMillis,

@@ -12,6 +12,7 @@ import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,7 +25,7 @@ class PeerTableTest {
 
   private static final PeerEndpoints RING =
       new PeerEndpoints(
-          RingId.NONE, 3, 3, Map.of(BOB, "bob:1", CAT, "cat:1"), Map.of(DAN, "dan:1"), true);
+          RingIdentity.NONE, 3, 3, Map.of(BOB, "bob:1", CAT, "cat:1"), Map.of(DAN, "dan:1"), true);
   private static final PeerTable TABLE = PeerTable.NONE.withEndpoints(RING);
 
   /** With dan, who answers. */
@@ -38,7 +39,10 @@ class PeerTableTest {
   @Test
   void ignoresAnswersOfUnknownNodes() {
     assertThat(TABLE.answered(answer(ANN, 1), 5)).isEqualTo(TABLE);
-    assertThat(TABLE.reported(new NodeStart(ANN, 7), "pekko://gramme@a:1", true)).isEqualTo(TABLE);
+    assertThat(
+            TABLE.reported(
+                new NodeStart(ANN, 7), "pekko://gramme@a:1", Set.of(Feature.WRITE_IDENTITIES)))
+        .isEqualTo(TABLE);
     assertThat(peers(TABLE.answered(answer(BOB, 1), 5))).containsExactly(BOB);
   }
 
@@ -46,7 +50,9 @@ class PeerTableTest {
   void allowsBatchesAndQueriesOnlyForStartThatReportedThem() {
     PeerTable released = TABLE.answered(answer(BOB, 1), 5);
     PeerTable current = TABLE.answered(new ProbeAnswer(BOB, 1, address(BOB), "", 0), 5);
-    PeerTable restarted = current.reported(new NodeStart(BOB, 2), "pekko://gramme@bob:2", true);
+    PeerTable restarted =
+        current.reported(
+            new NodeStart(BOB, 2), "pekko://gramme@bob:2", Set.of(Feature.WRITE_IDENTITIES));
     assertThat(List.of(released, current, restarted))
         .map(table -> table.peers(PRESENT, 5).peer(BOB).orElseThrow().supports(Feature.BATCHES))
         .containsExactly(false, true, false);
@@ -59,8 +65,9 @@ class PeerTableTest {
   void omitsIdentitiesExactlyWhileLatestStartOfPeerHasEarlierVersion() {
     PeerTable released = TABLE.answered(answer(BOB, 1), 5);
     PeerTable current = TABLE.answered(new ProbeAnswer(BOB, 1, address(BOB), "", 0), 5);
-    PeerTable upgraded = released.reported(new NodeStart(BOB, 20), address(BOB), true);
-    PeerTable goneBack = current.reported(new NodeStart(BOB, 20), address(BOB), false);
+    PeerTable upgraded =
+        released.reported(new NodeStart(BOB, 20), address(BOB), Set.of(Feature.WRITE_IDENTITIES));
+    PeerTable goneBack = current.reported(new NodeStart(BOB, 20), address(BOB), Set.of());
     assertThat(List.of(released, current, upgraded, goneBack))
         .map(
             table ->
@@ -71,9 +78,12 @@ class PeerTableTest {
   @Test
   void keepsReapMarksOfRestartedPeerUntilItAnswers() {
     PeerTable marked = TABLE.answered(answer(BOB, 1, RingId.NONE, ReapMark.FIRST), 5);
-    PeerTable restarted = marked.reported(new NodeStart(BOB, 2), "pekko://gramme@bob:2", true);
+    PeerTable restarted =
+        marked.reported(
+            new NodeStart(BOB, 2), "pekko://gramme@bob:2", Set.of(Feature.WRITE_IDENTITIES));
     PeerTable goneBack = restarted.answered(new ProbeAnswer(BOB, 2, address(BOB), "", 0), 6);
-    PeerTable unknown = TABLE.reported(new NodeStart(BOB, 1), address(BOB), true);
+    PeerTable unknown =
+        TABLE.reported(new NodeStart(BOB, 1), address(BOB), Set.of(Feature.WRITE_IDENTITIES));
     assertThat(List.of(marked, restarted, goneBack, unknown))
         .map(table -> table.peers(PRESENT, 6).peer(BOB).orElseThrow())
         .extracting(Peers.Peer::hasAnswered, peer -> peer.supports(Feature.REAP_MARKS))
@@ -97,7 +107,11 @@ class PeerTableTest {
     assertThat(after.lastAnswers()).containsEntry(BOB, unsupported);
     assertThat(before.newRefusals(after)).singleElement().asString().contains("wire format 9");
     assertThat(after.newRefusals(after.answered(unsupported, 7))).isEmpty();
-    assertThat(peers(after.reported(new NodeStart(BOB, 8), "pekko://gramme@b:1", true))).isEmpty();
+    assertThat(
+            peers(
+                after.reported(
+                    new NodeStart(BOB, 8), "pekko://gramme@b:1", Set.of(Feature.WRITE_IDENTITIES))))
+        .isEmpty();
     assertThat(after.ofParticipants(List.of(unsupported))).isEmpty();
   }
 
@@ -116,7 +130,7 @@ class PeerTableTest {
     RingId ours = Nodes.founded(ANN, BOB).root();
     PeerTable table =
         PeerTable.NONE.withEndpoints(
-            new PeerEndpoints(ours, 1, 2, Map.of(BOB, "bob:1"), Map.of(), true));
+            new PeerEndpoints(RingIdentity.of(ours), 1, 2, Map.of(BOB, "bob:1"), Map.of(), true));
     ProbeAnswer foreign = answer(BOB, 1, Nodes.founded(BOB).root());
     assertThat(peers(table.answered(foreign, 5))).isEmpty();
     assertThat(table.newRefusals(table.answered(foreign, 5)))
@@ -126,6 +140,17 @@ class PeerTableTest {
     assertThat(table.ofParticipants(List.of(foreign))).isEmpty();
     assertThat(peers(table.answered(answer(BOB, 1, ours), 5))).containsExactly(BOB);
     assertThat(peers(table.answered(answer(BOB, 1), 5))).containsExactly(BOB);
+  }
+
+  @Test
+  void keepsMemberWhenItsIdAnswersForAnotherRingAtAnotherAddress() {
+    RingIdentity ours = Nodes.founded(ANN, BOB, CAT).identity();
+    var ring = new PeerEndpoints(ours, 1, 3, Map.of(BOB, "moved:1", CAT, "bob:1"), Map.of(), true);
+    PeerTable table =
+        PeerTable.NONE.withEndpoints(ring).answered(answer(BOB, 1), 5).answered(answer(CAT, 1), 5);
+
+    assertThat(peers(table.answered(answer(BOB, 1, Nodes.founded(BOB).root()), 6)))
+        .containsExactly(BOB);
   }
 
   @Test
@@ -140,7 +165,7 @@ class PeerTableTest {
     PeerTable all = TABLE.answered(answer(BOB, 1), 5).answered(answer(CAT, 1), 5);
     PeerTable fewer =
         all.withEndpoints(
-            new PeerEndpoints(RingId.NONE, 4, 2, Map.of(CAT, "cat:1"), Map.of(), true));
+            new PeerEndpoints(RingIdentity.NONE, 4, 2, Map.of(CAT, "cat:1"), Map.of(), true));
     assertThat(peers(fewer)).containsExactly(CAT);
     assertThat(fewer.lastAnswers()).containsOnlyKeys(CAT);
   }
@@ -149,7 +174,7 @@ class PeerTableTest {
   void ringSizeIsZeroWhenNodeMayNotJoin() {
     assertThat(TABLE.ringSize()).isEqualTo(3);
     PeerEndpoints notAllowed =
-        new PeerEndpoints(RingId.NONE, 3, 3, RING.participants(), RING.guests(), false);
+        new PeerEndpoints(RingIdentity.NONE, 3, 3, RING.participants(), RING.guests(), false);
     assertThat(TABLE.withEndpoints(notAllowed).ringSize()).isZero();
   }
 
@@ -158,9 +183,11 @@ class PeerTableTest {
     Map<NodeId, String> many = new HashMap<>();
     for (int i = 0; i < 20; i++) many.put(new NodeId("n" + i), "n" + i + ":1");
     PeerTable ring =
-        PeerTable.NONE.withEndpoints(new PeerEndpoints(RingId.NONE, 1, 21, many, Map.of(), true));
+        PeerTable.NONE.withEndpoints(
+            new PeerEndpoints(RingIdentity.NONE, 1, 21, many, Map.of(), true));
     assertThat(ring.nodesToProbe(0, false, PRESENT, 0)).hasSize(20);
-    for (NodeId id : many.keySet()) ring = ring.reported(new NodeStart(id, 1), address(id), true);
+    for (NodeId id : many.keySet())
+      ring = ring.reported(new NodeStart(id, 1), address(id), Set.of(Feature.WRITE_IDENTITIES));
     Set<NodeId> probed = new HashSet<>();
     for (int turn = 0; turn < 5; turn++) {
       assertThat(ring.nodesToProbe(turn, true, PRESENT, 0)).hasSize(8);
@@ -172,13 +199,15 @@ class PeerTableTest {
   /** Other members monitor the peer, but only this node cannot reach it. */
   @Test
   void presentPeerIsUnreachableAfterTwoMissedProbes() {
-    PeerTable table = TABLE.reported(new NodeStart(BOB, 1), address(BOB), true);
+    PeerTable table =
+        TABLE.reported(new NodeStart(BOB, 1), address(BOB), Set.of(Feature.WRITE_IDENTITIES));
     assertThat(table.peers(PRESENT, 9).reachable()).containsExactly(BOB);
     PeerTable once = table.missed(ROUND, Set.of(BOB, CAT));
     assertThat(once.peers(PRESENT, 9).reachable()).containsExactly(BOB);
     PeerTable twice = once.missed(ROUND, Set.of(BOB));
     assertThat(twice.peers(PRESENT, 9).reachable()).isEmpty();
-    PeerTable reportedAgain = twice.reported(new NodeStart(BOB, 1), address(BOB), true);
+    PeerTable reportedAgain =
+        twice.reported(new NodeStart(BOB, 1), address(BOB), Set.of(Feature.WRITE_IDENTITIES));
     assertThat(reportedAgain.peers(PRESENT, 9).reachable()).isEmpty();
     assertThat(twice.answered(answer(BOB, 1), 9).peers(PRESENT, 9).reachable())
         .containsExactly(BOB);
@@ -186,7 +215,8 @@ class PeerTableTest {
 
   @Test
   void isolatedNodeDoesNotCountMissedProbes() {
-    PeerTable table = TABLE.reported(new NodeStart(BOB, 1), address(BOB), true);
+    PeerTable table =
+        TABLE.reported(new NodeStart(BOB, 1), address(BOB), Set.of(Feature.WRITE_IDENTITIES));
     for (int round = 0; round < 5; round++) table = table.missed(ROUND, ROUND);
     assertThat(table.peers(PRESENT, 9).reachable()).containsExactly(BOB);
   }
@@ -218,8 +248,10 @@ class PeerTableTest {
     Map<NodeId, String> many = new HashMap<>();
     for (int i = 0; i < 100; i++) many.put(new NodeId("n" + i), "n" + i + ":1");
     PeerTable ring =
-        PeerTable.NONE.withEndpoints(new PeerEndpoints(RingId.NONE, 1, 101, many, Map.of(), true));
-    for (NodeId id : many.keySet()) ring = ring.reported(new NodeStart(id, 1), address(id), true);
+        PeerTable.NONE.withEndpoints(
+            new PeerEndpoints(RingIdentity.NONE, 1, 101, many, Map.of(), true));
+    for (NodeId id : many.keySet())
+      ring = ring.reported(new NodeStart(id, 1), address(id), Set.of(Feature.WRITE_IDENTITIES));
     NodeId suspected = new NodeId("n50");
     Function<PeerAddresses.Entry, ClusterReport> reports =
         entry ->
@@ -264,11 +296,12 @@ class PeerTableTest {
         id + ":1",
         "disk",
         3,
-        root,
+        RingIdentity.of(root),
         new FormatVersions(wire, 1),
         "",
         Set.of(),
         mark,
-        false);
+        false,
+        0);
   }
 }

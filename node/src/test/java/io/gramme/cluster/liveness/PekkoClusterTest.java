@@ -79,7 +79,7 @@ class PekkoClusterTest {
               .reports()
               .apply(
                   PeerAddresses.Entry.reported(
-                      address, startCount, Set.of(Feature.WRITE_IDENTITIES))));
+                      address, RingPaths.DIRECT, startCount, Set.of(Feature.WRITE_IDENTITIES))));
     return reports;
   }
 

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.typesafe.config.ConfigFactory;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
-import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +51,7 @@ class QuarantineTest {
     ann.spawn(PeerMonitor.create(dependencies(atBob.selfAddress().toString())))
         .tell(
             new PeerMonitor.EndpointsChanged(
-                new PeerEndpoints(RingId.NONE, 1, 2, peers, Map.of(), true)));
+                new PeerEndpoints(RingIdentity.NONE, 1, 2, peers, Map.of(), true)));
     await().atMost(TIMEOUT).until(() -> new PekkoCluster(ann.system()).size() == 2);
   }
 
@@ -117,6 +117,7 @@ class QuarantineTest {
         },
         address -> false,
         new MemoryDisk(ReapMark.NEW),
+        () -> 0,
         () -> FormatVersions.OURS,
         Duration.ofMillis(50),
         System::currentTimeMillis,

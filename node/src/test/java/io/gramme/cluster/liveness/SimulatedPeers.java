@@ -42,7 +42,9 @@ public final class SimulatedPeers {
         (id, address) -> {
           if (table.endpoints().of(id).isPresent())
             known.putIfAbsent(
-                id, PeerAddresses.Entry.reported(address, 1, Set.of(Feature.WRITE_IDENTITIES)));
+                id,
+                PeerAddresses.Entry.reported(
+                    address, RingPaths.DIRECT, 1, Set.of(Feature.WRITE_IDENTITIES)));
         });
     table = new PeerTable(table.endpoints(), new PeerAddresses(known), answers, table.formats());
   }

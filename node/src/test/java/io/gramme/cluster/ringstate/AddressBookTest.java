@@ -15,7 +15,7 @@ import io.gramme.cluster.ringstate.AddressBook.Accepted;
 import io.gramme.cluster.ringstate.AddressBook.Moved;
 import io.gramme.cluster.ringstate.AddressBook.Stale;
 import io.gramme.core.model.ReapMark;
-import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import java.util.Random;
 import java.util.Set;
 import net.jqwik.api.ForAll;
@@ -92,11 +92,12 @@ class AddressBookTest {
         "bob:8098",
         directory,
         1,
-        RingId.NONE,
+        RingIdentity.NONE,
         FormatVersions.OURS,
         "",
         Set.of(),
         ReapMark.UNKNOWN,
-        false);
+        false,
+        0);
   }
 }

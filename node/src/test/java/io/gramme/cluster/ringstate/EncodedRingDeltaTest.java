@@ -121,7 +121,8 @@ class EncodedRingDeltaTest {
             encoded.progress(),
             encoded.addresses(),
             encoded.staged(),
-            encoded.support());
+            encoded.support(),
+            "");
     assertThatThrownBy(later::decoded)
         .isInstanceOf(MalformedBytesException.class)
         .hasMessageContaining("use the version that wrote it");

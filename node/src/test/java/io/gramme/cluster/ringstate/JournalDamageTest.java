@@ -210,7 +210,8 @@ class JournalDamageTest {
                       now -> {},
                       now -> state = Optional.of(now),
                       delta -> {},
-                      rejected -> {})));
+                      rejected -> {},
+                      directory -> 0)));
     }
 
     void createRing() {

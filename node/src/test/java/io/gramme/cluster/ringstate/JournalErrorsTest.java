@@ -210,6 +210,7 @@ class JournalErrorsTest {
                 ring -> {},
                 state -> {},
                 delta -> {},
-                rejected -> {})));
+                rejected -> {},
+                directory -> 0)));
   }
 }

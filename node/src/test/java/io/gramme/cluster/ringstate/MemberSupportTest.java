@@ -15,6 +15,7 @@ import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import io.gramme.documents.Documents;
 import io.gramme.documents.NodeSelf;
 import io.gramme.service.NodeView;
@@ -108,6 +109,20 @@ class MemberSupportTest {
   private static ProbeAnswer answer(
       NodeId id, long startCount, FormatVersions formats, RingId root) {
     return new ProbeAnswer(
-        id, startCount, "", "", 0, "", "", 1, root, formats, "", Set.of(), ReapMark.UNKNOWN, false);
+        id,
+        startCount,
+        "",
+        "",
+        0,
+        "",
+        "",
+        1,
+        RingIdentity.of(root),
+        formats,
+        "",
+        Set.of(),
+        ReapMark.UNKNOWN,
+        false,
+        0);
   }
 }

@@ -118,8 +118,8 @@ class RingGossipTest {
   void reportsOtherStartThatPeerKnows() throws InterruptedException {
     inTheRingOf(ANN, BOB, CAT);
     ActorRef<IntroductionReply> replies = bobsKeeper.expectMessageClass(Introduce.class).replyTo();
-    replies.tell(new IntroductionReply(CAT, "node ann was last seen", 8));
-    replies.tell(new IntroductionReply(BOB, "", 7));
+    replies.tell(new IntroductionReply(CAT, "node ann was last seen", 8, 0));
+    replies.tell(new IntroductionReply(BOB, "", 7, 0));
     assertThat(earlierStarts.poll(1, TimeUnit.MINUTES)).isEqualTo(7);
   }
 
@@ -272,7 +272,7 @@ class RingGossipTest {
                 keeper.getRef(),
                 endpoints::add,
                 statuses::add,
-                earlierStarts::add)));
+                reply -> earlierStarts.add(reply.earlierStart()))));
   }
 
   private static <T> Behavior<T> forwarding(ActorRef<T> to) {

@@ -36,6 +36,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import io.gramme.core.ring.TransferMark;
 import io.gramme.core.ring.plan.Change;
 import io.gramme.core.ring.plan.MembershipPlan;
@@ -213,7 +214,7 @@ class RingKeeperTest {
     introduce(EMPTY_BOB, BOB_RUNS);
     answering.clear();
     introduce(EMPTY_BOB, BOB_RUNS);
-    meet(EMPTY_BOB, Nodes.founded(ANN, BOB));
+    meet(EMPTY_BOB, lastState());
     assertThat(refusal()).isEqualTo(BOB_RUNS);
     introduce(descriptor(BOB, 9), "");
   }
@@ -258,10 +259,10 @@ class RingKeeperTest {
     meet(moved, Nodes.founded(ANN, BOB, CAT));
     assertThat(refusal()).isEqualTo("node bob at elsewhere:8098 belongs to another ring");
     answering.put("bob:8098", answer(BOB, 1));
-    meet(EMPTY_BOB, Nodes.founded(ANN, BOB));
+    meet(EMPTY_BOB, lastState());
     assertThat(refusal()).startsWith("node bob runs already at bob:8098");
     answering.put("bob:8098", answer(CAT, 1));
-    meet(moved, Nodes.founded(ANN, BOB));
+    meet(moved, lastState());
     client.expectMessage(new RingAdopted(first(ANN, BOB).id(), 1));
     assertThat(lastState().addresses().of(BOB)).contains(moved.address());
   }
@@ -306,9 +307,9 @@ class RingKeeperTest {
   @Test
   void repliesWithOtherKnownStartOfNode() {
     createRing(ANN, BOB);
-    introduce(descriptor(BOB, 5), new IntroductionReply(ANN, "", 1));
-    introduce(descriptor(BOB, 5), new IntroductionReply(ANN, "", 1));
-    introduce(descriptor(BOB, 9), new IntroductionReply(ANN, "", 5));
+    introduce(descriptor(BOB, 5), new IntroductionReply(ANN, "", 1, 0));
+    introduce(descriptor(BOB, 5), new IntroductionReply(ANN, "", 1, 0));
+    introduce(descriptor(BOB, 9), new IntroductionReply(ANN, "", 5, 0));
   }
 
   private void stageJoin(NodeId node) {
@@ -369,12 +370,13 @@ class RingKeeperTest {
         id + ":8098",
         "disk-of-" + id,
         1,
-        RingId.NONE,
+        RingIdentity.NONE,
         FormatVersions.OURS,
         "",
         Set.of(),
         ReapMark.UNKNOWN,
-        false);
+        false,
+        0);
   }
 
   private ActorRef<RingProtocol.Command> start(NodeId self) {
@@ -392,7 +394,8 @@ class RingKeeperTest {
                 rings::add,
                 states::add,
                 delta::add,
-                rejected::set)));
+                rejected::set,
+                directory -> 0)));
   }
 
   private static com.typesafe.config.Config config() {

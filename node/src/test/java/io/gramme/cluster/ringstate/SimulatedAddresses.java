@@ -7,7 +7,7 @@ import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
-import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import io.gramme.core.ring.RingVersion;
 import java.util.Collection;
 import java.util.List;
@@ -85,12 +85,13 @@ public final class SimulatedAddresses {
         node.http(),
         node.directoryId(),
         1,
-        RingId.NONE,
+        RingIdentity.NONE,
         FormatVersions.OURS,
         "",
         Set.of(),
         ReapMark.UNKNOWN,
-        false);
+        false,
+        0);
   }
 
   /** Synchronizes two nodes. */

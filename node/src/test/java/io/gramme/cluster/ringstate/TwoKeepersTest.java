@@ -128,7 +128,8 @@ class TwoKeepersTest {
                       ring -> {},
                       this::onStateChanged,
                       delta -> sendToGossip(new RingGossip.Broadcast(delta)),
-                      rejected -> {})),
+                      rejected -> {},
+                      directory -> 0)),
               RingKeeper.PATH);
       gossip.complete(
           kit.spawn(

@@ -77,6 +77,11 @@ class NodeTlsTest {
         }
 
         @Override
+        public boolean isOfAnotherRing(NodeSelf node) {
+          return node.ringRoot().isPresent();
+        }
+
+        @Override
         public Peers members() {
           return new Peers(Map.of(BOB, new Peers.Peer(BOB, "pekko://gramme@bob:1", true)));
         }
@@ -181,6 +186,14 @@ class NodeTlsTest {
   void ignoresLevelOfNodeThatIsNoMember() {
     tls.begin(ANN, RING);
     tls.receive(sessionWith(cat), self("cat"));
+    assertThat(tls.level()).isNotEqualTo(NEWER);
+  }
+
+  @Test
+  void ignoresLevelOfAnotherRing() {
+    tls.begin(ANN, RING);
+    var fields = Map.of("id", "bob", "ring_root", "other", "tls", self("bob").tls().orElseThrow());
+    tls.receive(sessionWith(bob), Documents.read(Documents.tree(fields), NodeSelf.class));
     assertThat(tls.level()).isNotEqualTo(NEWER);
   }
 

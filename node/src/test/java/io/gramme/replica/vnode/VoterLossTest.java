@@ -190,7 +190,7 @@ class VoterLossTest extends VoterFixture {
     try (DataDirectory later =
         DataDirectory.open(root, Optional.of(ANN), 1_000, EngineContract.SMALL, random::nextLong)) {
       assertThat(later.permit().id()).isNotZero();
-      assertThat(later.repairIfCopied(500)).isTrue();
+      assertThat(later.repairIfCopied(500, 0)).isTrue();
     }
     open(root, ENGINE, "monday");
     assertDoesNotVote();

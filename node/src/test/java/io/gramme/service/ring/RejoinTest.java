@@ -8,6 +8,7 @@ import io.gramme.cluster.ringstate.RingDelta;
 import io.gramme.cluster.ringstate.RingSnapshot;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import io.gramme.core.ring.RingVersion;
 import io.gramme.documents.HintStatus;
 import io.gramme.service.AdminResult;
@@ -52,11 +53,17 @@ class RejoinTest {
 
   @Test
   void keepsDataThatRingMayNeed() {
-    assertThat(begin(FORMER, RingId.NONE, true, 0)).asString().contains("another ring");
+    assertThat(begin(FORMER, RingId.ofContent(new byte[0]), true, 0))
+        .asString()
+        .contains("another ring");
     assertThat(begin(MEMBER.id(), RING.id(), true, 0)).asString().contains("still contains");
     assertThat(begin(FORMER, RING.id(), true, 1)).asString().contains("hints");
     assertThat(begin(FORMER, RING.id(), false, 0)).asString().contains("hints");
-    assertThat(rejoin.begin(FORMER, RING.id(), new byte[] {9}).toCompletableFuture().join())
+    assertThat(
+            rejoin
+                .begin(FORMER, RingIdentity.of(RING.id()), new byte[] {9})
+                .toCompletableFuture()
+                .join())
         .asString()
         .contains("unreadable");
     assertThat(setAside).isZero();
@@ -65,7 +72,10 @@ class RejoinTest {
   private AdminResult begin(NodeId self, RingId root, boolean isCounted, long hints) {
     stored = new HintStatus(isCounted, hints, 0, 0, Map.of(), Map.of());
     return rejoin
-        .begin(self, root, new RingSnapshot(RingDelta.about(RING.id()).with(RING)).toBytes())
+        .begin(
+            self,
+            RingIdentity.of(root),
+            new RingSnapshot(RingDelta.about(RING.id()).with(RING)).toBytes())
         .toCompletableFuture()
         .join();
   }

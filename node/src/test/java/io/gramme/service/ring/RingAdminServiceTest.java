@@ -329,7 +329,7 @@ class RingAdminServiceTest {
 
   @Test
   void forwardsRequestsOfOtherNodesToKeeper() {
-    service.accept(RingExchange.ofSnapshot(new byte[] {7}));
+    service.accept(RingExchange.ofSnapshot(new byte[] {7}, ""));
     assertThat(keeper.expectMessageClass(RingProtocol.Adopt.class).snapshot()).containsExactly(7);
     service.accept(RingExchange.ofNewNode(BOB.document(), Optional.empty()));
     assertThat(keeper.expectMessageClass(RingProtocol.StageNewcomer.class).change())
@@ -339,8 +339,10 @@ class RingAdminServiceTest {
         .isEqualTo(new Change.Replace(new NodeId("cat"), BOB.member()));
     for (RingExchange invalid :
         List.of(
-            new RingExchange(Optional.empty(), Optional.empty(), Optional.empty()),
-            new RingExchange(Optional.of("!"), Optional.empty(), Optional.empty()),
+            new RingExchange(
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()),
+            new RingExchange(
+                Optional.of("!"), Optional.empty(), Optional.empty(), Optional.empty()),
             RingExchange.ofNewNode(new NodeIdentity("bob", 0, "", "", "", 0), Optional.empty()),
             RingExchange.ofNewNode(BOB.document(), Optional.of("c t"))))
       assertThatThrownBy(() -> service.accept(invalid))

@@ -17,7 +17,7 @@ import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.Ring;
-import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import io.gramme.core.ring.RingVersion;
 import io.gramme.documents.Documents;
 import io.gramme.documents.MemberStatus;
@@ -256,12 +256,13 @@ class NodeAdminTest {
             "h2:1",
             "d2",
             1,
-            RingId.NONE,
+            RingIdentity.NONE,
             new FormatVersions(99, 1),
             "",
             Set.of(),
             ReapMark.UNKNOWN,
-            false);
+            false,
+            0);
     view.publishProbeAnswers(new TreeMap<>(Map.of(BOB, bob)));
     assertThat(admin.members().get(1).id()).isEqualTo("bob");
     assertThat(admin.members().get(1).remark()).contains("99");

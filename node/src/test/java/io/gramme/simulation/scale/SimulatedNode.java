@@ -14,6 +14,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import io.gramme.core.ring.TransferMark;
 import io.gramme.repair.transfer.SimulatedTransfers;
 import io.gramme.simulation.Timeline;
@@ -262,12 +263,13 @@ final class SimulatedNode implements SimulatedRingNode.Network, SimulatedTransfe
         node.http(),
         node.directoryId(),
         1,
-        RingId.NONE,
+        RingIdentity.NONE,
         FormatVersions.OURS,
         "",
         Set.of(),
         ReapMark.UNKNOWN,
-        false);
+        false,
+        0);
   }
 
   /** Follows a change of the ring state. */

@@ -121,7 +121,7 @@ public final class BackupSet implements AutoCloseable {
     }
     opened.put(manifest, backup);
     RingState own = backup.state();
-    if (!state.isBlank() && !own.isBlank() && !state.root().equals(own.root()))
+    if (state.identity().excludes(own.identity()))
       throw new DirectoryRefusedException(
           manifest
               + " belongs to another ring than the backups before it. Name the backups of one"

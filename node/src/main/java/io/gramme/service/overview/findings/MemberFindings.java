@@ -1,5 +1,6 @@
 package io.gramme.service.overview.findings;
 
+import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.core.model.RequestFailure;
 import io.gramme.documents.overview.DiskSpace;
 import io.gramme.documents.overview.IndexBuild;
@@ -70,6 +71,8 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
   }
 
   private Problem unreachable() {
+    String remark = member.remark();
+    boolean isDisplaced = remark.contains(ProbeAnswer.OF_ANOTHER_RING);
     Count hints = new Count(member.hintsWaiting(), "hint");
     String waiting =
         hints.number() == 0
@@ -84,9 +87,13 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
         severityOfLoss(),
         "member_unreachable",
         member.sinceMillis(),
-        member.id() + " is unreachable.",
+        member.id() + " is unreachable" + (isDisplaced ? ": " + remark : "") + ".",
         effectOfLoss() + " If " + member.id() + " still runs, its own clients can fail." + waiting,
-        adviceToStart(),
+        isDisplaced
+            ? "The rings exchange no data. Stop the node that has the wrong address or data directory. Then start "
+                + member.id()
+                + " of this ring:"
+            : adviceToStart(),
         cluster.commandLine().start(member));
   }
 

@@ -17,6 +17,7 @@ import java.util.Locale;
  * @param hintsWaiting the number of hints that the other members store for it
  * @param report the report of the member about itself
  * @param installation how an operator starts it
+ * @param remark why the node at its address is rejected, or another remark; usually empty
  */
 public record MemberState(
     String id,
@@ -27,7 +28,8 @@ public record MemberState(
     String version,
     long hintsWaiting,
     MemberReport report,
-    Installation installation) {
+    Installation installation,
+    String remark) {
 
   /** The condition of a member. */
   public enum Condition {

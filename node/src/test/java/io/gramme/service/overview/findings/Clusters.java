@@ -58,7 +58,8 @@ final class Clusters {
         "",
         0,
         MemberReport.NONE,
-        Installation.DEFAULT);
+        Installation.DEFAULT,
+        "");
   }
 
   static MemberState member(String id, Condition condition) {
@@ -80,7 +81,8 @@ final class Clusters {
         "",
         hintsWaiting,
         Reports.of(report),
-        Installation.DEFAULT);
+        Installation.DEFAULT,
+        "");
   }
 
   static ClusterState cluster(RingHealth ring, MemberState... members) {

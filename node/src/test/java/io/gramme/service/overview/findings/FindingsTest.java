@@ -367,7 +367,16 @@ class FindingsTest {
 
   private static MemberState withVersion(String id, String version) {
     return new MemberState(
-        id, id + ":1", 100, Condition.UP, 0, version, 0, MemberReport.NONE, Installation.DEFAULT);
+        id,
+        id + ":1",
+        100,
+        Condition.UP,
+        0,
+        version,
+        0,
+        MemberReport.NONE,
+        Installation.DEFAULT,
+        "");
   }
 
   @Test

@@ -108,7 +108,8 @@ class StopCheckTest {
             "0.1.0",
             0,
             MemberReport.NONE,
-            Installation.DEFAULT);
+            Installation.DEFAULT,
+            "");
     assertThat(check(cluster(WHOLE, ANN, late), ONE_DOWN).verdict().reasons())
         .containsExactly("bob has not reported its state in time. Repeat this check.");
   }

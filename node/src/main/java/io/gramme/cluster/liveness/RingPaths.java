@@ -1,0 +1,46 @@
+package io.gramme.cluster.liveness;
+
+import io.gramme.core.ring.RingIdentity;
+import java.util.List;
+
+/**
+ * The beginnings of the paths of a peer's actors. Pekko delivers queued messages to any process
+ * that takes an address. A path therefore leads through an idle actor that is named after the ring,
+ * as in {@code /user/ring-1f0c…/../vnodes}. At a node of another ring, it leads nowhere.
+ *
+ * @param forData for all actors but those of the ring state
+ * @param forGossip differs only for a member that has not received the ring yet
+ */
+public record RingPaths(String forData, String forGossip) {
+
+  /** For a released node, which has no such actor. */
+  public static final RingPaths DIRECT = new RingPaths("/user/", "/user/");
+
+  /** Each frame contains the path. */
+  private static final int DIGITS = 12;
+
+  /** The paths at a node of a ring, or at one that has started without a ring. */
+  static RingPaths of(RingIdentity ring) {
+    String path = "/user/" + actorName(ring) + "/../";
+    return new RingPaths(path, path);
+  }
+
+  /** An empty node at the address of a member can still become part of another ring. */
+  static RingPaths ofEmptyMember(RingIdentity ring) {
+    return new RingPaths(of(ring).forData, of(RingIdentity.NONE).forGossip);
+  }
+
+  /** The idle actors of a node of a ring: one is for peers that lack its founders. */
+  static List<String> actorNames(RingIdentity ring) {
+    return List.of(actorName(ring), actorName(RingIdentity.of(ring.root())));
+  }
+
+  private static String actorName(RingIdentity ring) {
+    return "ring-" + ring.id().orElse(ring.root()).hex().substring(0, DIGITS);
+  }
+
+  @Override
+  public String toString() {
+    return forData;
+  }
+}

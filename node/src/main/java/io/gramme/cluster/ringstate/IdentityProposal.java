@@ -1,0 +1,42 @@
+package io.gramme.cluster.ringstate;
+
+import io.gramme.cluster.liveness.NodeDescriptor;
+import io.gramme.cluster.liveness.PeerEndpoints;
+import io.gramme.cluster.liveness.ProbeAnswer;
+import io.gramme.core.model.Feature;
+import io.gramme.core.ring.RingIdentity;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides when a ring of a released version gains its {@link RingIdentity}: all participants have
+ * answered with this version, and none has one. Any number of members can propose at once.
+ *
+ * @param ring the ring as this node stores it
+ * @param turns the number of periodic gossip turns since the start
+ */
+record IdentityProposal(NodeDescriptor self, PeerEndpoints ring, long turns) {
+
+  /** An old disk lacks later members, so they get time to send the identity that they have. */
+  static final int MIN_TURNS = 5;
+
+  /** The delta to merge, given the last answer of each peer; empty if there is none. */
+  Optional<RingDelta> after(Collection<ProbeAnswer> answers) {
+    if (turns < MIN_TURNS || !ring.mayJoin() || ring.identity().id().isPresent())
+      return Optional.empty();
+    List<String> directories = new ArrayList<>(List.of(self.directoryId()));
+    answers.stream().filter(this::isFounder).forEach(it -> directories.add(it.directoryId()));
+    return directories.size() == ring.members()
+        ? Optional.of(RingDelta.about(ring.identity().foundedBy(directories)))
+        : Optional.empty();
+  }
+
+  private boolean isFounder(ProbeAnswer answer) {
+    return ring.participants().containsKey(answer.id())
+        && answer.formats().supports(Feature.RING_IDENTITY)
+        && answer.ring().equals(ring.identity())
+        && answer.ringEpoch() == ring.epoch();
+  }
+}
