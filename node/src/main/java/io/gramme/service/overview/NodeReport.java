@@ -160,10 +160,11 @@ public final class NodeReport {
   }
 
   /**
-   * Updates the free space of the disk. Unlike the sizes of files, it needs no time, so that a full
-   * disk appears soon. It can wait for the engine.
+   * Updates the free space of the disk, and the time of its last loss. Unlike the sizes of files,
+   * it needs no time, so that a full disk appears soon. It can wait for the engine.
    */
   public void readFreeSpace(long bytes) {
+    lostDataMillis = sources.directory().lostDataMillis();
     space = Optional.of(new DiskSpace(bytes, sources.directory().minFreeBytes()));
   }
 
