@@ -22,6 +22,7 @@ import io.gramme.cluster.ringstate.RingProtocol.StageNewcomer;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.TransferMark;
 import io.gramme.core.ring.plan.Change;
 import io.gramme.core.ring.plan.MembershipPlan;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -39,10 +41,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Two nodes outside a Pekko cluster, which communicate over TCP. The second joins the ring of the
- * first.
- */
+/** Two nodes outside a Pekko cluster, which communicate over TCP. */
 @Tag("cluster")
 class TwoKeepersTest {
 
@@ -55,6 +54,43 @@ class TwoKeepersTest {
   void stop() {
     ann.kit.shutdownTestKit();
     bob.kit.shutdownTestKit();
+  }
+
+  /** Without gossip, neither node learns of the other's commit before its own. */
+  @Test
+  void onlyOneOfTwoConcurrentCommitsSucceeds() {
+    found(ANN, BOB);
+    RingId ofAnn = ann.plan(new Change.Capacity(ANN, 200));
+    RingId ofBob = bob.plan(new Change.Leave(ANN));
+    ann.reports = bob.reports = new CompletableFuture<>();
+    int asked = ann.reportsAsked.get() + bob.reportsAsked.get();
+    ann.commit(ofAnn);
+    bob.commit(ofBob);
+    Awaitility.await().until(() -> ann.reportsAsked.get() + bob.reportsAsked.get() == asked + 4);
+    ann.reports.complete(StorageReport.NONE);
+    assertThat(List.of(ann.client.receiveMessage(), bob.client.receiveMessage()))
+        .hasAtLeastOneElementOfType(RingAdopted.class)
+        .hasAtLeastOneElementOfType(RingProtocol.Refused.class);
+  }
+
+  @Test
+  void nextMemberStoresTheRemovalOfTheLowestFirst() {
+    NodeId lost = new NodeId("abe");
+    found(lost, ANN, BOB);
+    bob.commit(bob.plan(new Change.ForceRemove(lost)));
+    RingId ring = bob.client.expectMessageClass(RingAdopted.class).ring();
+    assertThat(ann.state.digest().version()).isEqualTo(ring);
+    assertThat(bob.state.digest().version()).isEqualTo(ring);
+  }
+
+  /** Only the keepers know their peers, so no gossip runs. */
+  private void found(NodeId... members) {
+    byte[] snapshot = RingSnapshot.of(Nodes.founded(members)).toBytes();
+    for (Host host : List.of(ann, bob)) {
+      host.keeper.tell(new RingKeeper.PeersChanged((host == ann ? bob : ann).asPeer()));
+      host.keeper.tell(new RingProtocol.Adopt(snapshot, host.client.getRef()));
+      host.client.expectMessageClass(RingAdopted.class);
+    }
   }
 
   @Test
@@ -98,6 +134,9 @@ class TwoKeepersTest {
     final ActorRef<RingProtocol.Command> keeper;
     private final CompletableFuture<ActorRef<RingGossip.Command>> gossip =
         new CompletableFuture<>();
+    final AtomicInteger reportsAsked = new AtomicInteger();
+    volatile CompletableFuture<StorageReport> reports =
+        CompletableFuture.completedFuture(StorageReport.NONE);
     volatile RingState state = RingState.BLANK;
     volatile PeerEndpoints endpoints = PeerEndpoints.NONE;
 
@@ -122,7 +161,7 @@ class TwoKeepersTest {
                   new RingKeeper.Dependencies(
                       descriptor(id, 1),
                       (endpoint, asker) -> CompletableFuture.completedFuture(Optional.empty()),
-                      () -> CompletableFuture.completedFuture(StorageReport.NONE),
+                      this::report,
                       () -> 1_000,
                       () -> false,
                       ring -> {},
@@ -138,7 +177,7 @@ class TwoKeepersTest {
                       descriptor(id, 1),
                       List.of(),
                       new NoSeeds(),
-                      () -> CompletableFuture.completedFuture(StorageReport.NONE),
+                      this::report,
                       bound -> 0,
                       keeper,
                       changed -> endpoints = changed,
@@ -156,9 +195,35 @@ class TwoKeepersTest {
       gossip.thenAccept(ref -> ref.tell(command));
     }
 
+    private CompletionStage<StorageReport> report() {
+      reportsAsked.incrementAndGet();
+      return reports;
+    }
+
+    RingId plan(Change change) {
+      keeper.tell(new RingProtocol.Stage(change, LATER, client.getRef()));
+      client.expectMessageClass(ChangesStaged.class);
+      return Awaitility.await()
+          .atMost(TIMEOUT)
+          .until(this::plan, it -> it.problems().isEmpty())
+          .id();
+    }
+
+    private MembershipPlan plan() {
+      keeper.tell(new GetPlan(client.getRef()));
+      return client.expectMessageClass(Planned.class).plan();
+    }
+
+    void commit(RingId plan) {
+      keeper.tell(new Commit(plan, false, LATER, client.getRef()));
+    }
+
+    Peers asPeer() {
+      return new Peers(Map.of(id, new Peers.Peer(id, kit.system().address().toString(), true)));
+    }
+
     void connectTo(Host other) {
-      String there = other.kit.system().address().toString();
-      Peers peers = new Peers(Map.of(other.id, new Peers.Peer(other.id, there, true)));
+      Peers peers = other.asPeer();
       keeper.tell(new RingKeeper.PeersChanged(peers));
       sendToGossip(new RingGossip.PeersChanged(peers));
     }
