@@ -86,8 +86,7 @@ public record KeyValue(NodeProcess process) {
   public Optional<RenewalPlan> planRenewal(
       Key key, Siblings read, WriteOptions options, long untilMillis) {
     if (!process.machine.isParticipant()) return Optional.empty();
-    var time =
-        new ChangeTime(process.machine.wallMillis(), process.node.clock()::expiryStartMillis);
+    var time = new ChangeTime(process.machine.wallMillis(), process.node.clock().time());
     return RenewalPlan.of(planner(key), key, read, options, time, untilMillis);
   }
 

@@ -96,7 +96,7 @@ public record RefusalText(Refusal refusal) {
           + " bytes (gramme.limits.state-bytes); divide it among several keys";
     if (refusal instanceof Refusal.ContextOutdated)
       return "the context is older than a delete of the key, or its time or that of the write is"
-          + " more than a day ahead; nothing was changed; read the key again, and send the"
+          + " too far ahead; nothing was changed; read the key again, and send the"
           + " context of that read, or correct the clock of the client";
     if (refusal instanceof Refusal.ConditionFailed)
       return "the condition does not hold; nothing was changed";

@@ -66,11 +66,6 @@ public final class HybridClock {
         expires ? ((Expiry.After) ((Value) payload).expiry()).seconds() * MILLIS : 0);
   }
 
-  /** The same for a lifetime in milliseconds. */
-  public long expiryStartMillis(long lifetimeMillis) {
-    return time.expiryStart(lifetimeMillis);
-  }
-
   /**
    * Makes later times follow {@code foreign}. A time that is too far ahead is ignored and counted.
    */

@@ -2,7 +2,6 @@ package io.gramme.core.patch;
 
 import io.gramme.core.causality.NodeTime;
 import io.gramme.core.model.Expiry;
-import java.util.function.LongUnaryOperator;
 
 /**
  * The time of a change.
@@ -11,22 +10,6 @@ import java.util.function.LongUnaryOperator;
  * @param clock gives the ends of new lifetimes, which differ only after a jump of the clock
  */
 public record ChangeTime(long nowMillis, NodeTime clock) {
-
-  public ChangeTime(long nowMillis, LongUnaryOperator expiryStart) {
-    this(
-        nowMillis,
-        new NodeTime() {
-          @Override
-          public long getAsLong() {
-            return nowMillis;
-          }
-
-          @Override
-          public long expiryStart(long lifetimeMillis) {
-            return expiryStart.applyAsLong(lifetimeMillis);
-          }
-        });
-  }
 
   /** The time of a clock that has not jumped. */
   public static ChangeTime at(long nowMillis) {

@@ -230,7 +230,7 @@ final class RoundRunner implements ConsensusEffect.Shell {
     if (!(plan.operation() instanceof KeyOperation.Change own)) return ChangeBatch.NONE;
     List<KeyOperation.Change> changes = new ArrayList<>(List.of(own));
     for (KeyQueues.Place each : taken) changes.add((KeyOperation.Change) each.operation());
-    var time = new ChangeTime(node.host().wallMillis(), clock::expiryStartMillis);
+    var time = new ChangeTime(node.host().wallMillis(), clock.time());
     return new ChangeBatch(changes, node.host().changeKinds(), time, request.maxValueBytes());
   }
 
