@@ -86,7 +86,8 @@ export class MapEditor extends Editor {
 /**
  * A browser sends a request again by itself if a used connection breaks. A replica recognizes that copy by the
  * identity of the write, but stores the identity of an increment only beside a remove. The request therefore removes
- * a field that does not exist. Its time is that of the node, because the clock of a browser can be wrong.
+ * a field that does not exist. That field has the name of the nonce, so all copies go to one replica.
+ * Its time is that of the node, because the clock of a browser can be wrong.
  *
  * @param {string} operation @param {string} context - empty for a new map @param {Response} current
  */

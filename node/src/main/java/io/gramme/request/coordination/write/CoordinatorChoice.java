@@ -1,7 +1,11 @@
 package io.gramme.request.coordination.write;
 
 import io.gramme.core.causality.WriteIdentity;
+import io.gramme.core.datatypes.Field;
+import io.gramme.core.datatypes.Operation;
 import io.gramme.core.datatypes.OperationFormat;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.DataType;
 import io.gramme.core.model.DataTypeUpdate;
 import io.gramme.core.model.NodeId;
 import io.gramme.request.coordination.Reach;
@@ -77,15 +81,18 @@ public final class CoordinatorChoice {
   }
 
   /**
-   * A browser can send an increment with a final time twice, to any nodes. Only the replica that
-   * has counted one copy is sure to recognize the other, by the mark that an increment has only
-   * beside a remove.
+   * A browser can send an increment twice, to any nodes, and only the replica that has counted one
+   * copy is sure to recognize the other. Such a request removes a flag with the name of its nonce.
+   * Other clients send an increment once, so any node may coordinate it.
    */
   private static boolean needsFixedCoordinator(WritePlan plan) {
     return plan.identity().attempt() == WriteIdentity.Attempt.CORRECTED
         && plan.payload() instanceof DataTypeUpdate update
         && !update.isRepeatable()
-        && OperationFormat.decode(update).isRemoving();
+        && OperationFormat.decode(update) instanceof Operation.UpdateMap map
+        && map.removed()
+            .contains(
+                Field.of(Blob.utf8(Long.toHexString(plan.identity().nonce())), DataType.FLAG));
   }
 
   /** The choice depends only on the request and the ring, so it is the same for all copies. */

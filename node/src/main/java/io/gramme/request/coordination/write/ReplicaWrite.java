@@ -25,7 +25,10 @@ record ReplicaWrite(NodeId primary, State state, List<NodeId> fallbacks) {
     STORED,
     /** This node's hint buffer records a range repair of the partition. */
     REPAIR_REQUIRED,
-    /** A range repair is recorded, because the primary knows a later ring than the plan. */
+    /**
+     * A range repair is recorded, because the primary or its fallback knows a later ring than the
+     * plan.
+     */
     RING_CHANGED
   }
 

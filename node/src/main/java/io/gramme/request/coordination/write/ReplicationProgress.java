@@ -119,8 +119,7 @@ record ReplicationProgress(
   Step<ReplicationProgress, WriteEffect> onRefused(NodeId from, Reason why) {
     Update update = new Update();
     if (from.equals(self)) update.localHintRefused();
-    else if (why == Reason.RING_CHANGED && plan.primaries().contains(from))
-      update.ringChanged(from);
+    else if (why == Reason.RING_CHANGED) update.ringChanged(from);
     else update.failed(from);
     return update.toStep();
   }
@@ -263,10 +262,19 @@ record ReplicationProgress(
     }
 
     /** A fallback that already has the hint keeps it. */
-    void ringChanged(NodeId primary) {
-      int slot = plan.primaries().indexOf(primary);
+    void ringChanged(NodeId node) {
+      int slot = plan.primaries().indexOf(node);
+      if (slot < 0) {
+        slotOfFallback(node).ifPresent(it -> ringOfFallbackChanged(node, it));
+        return;
+      }
       tally = tally.fail(slot);
       if (writes.get(slot).state() == State.PRIMARY_SENT) requireRepair(slot, State.RING_CHANGED);
+    }
+
+    private void ringOfFallbackChanged(NodeId fallback, int slot) {
+      if (writes.get(slot).state() == State.FALLBACK_SENT) requireRepair(slot, State.RING_CHANGED);
+      fallbackFailed(fallback, slot);
     }
 
     /** Sends the version to the learners. Anti-entropy repairs what they miss. */

@@ -54,8 +54,8 @@ class CoordinatorChoiceTest {
   }
 
   @Test
-  void givesAllCopiesOfIncrementWithFinalTimeToOnePrimary() {
-    WritePlan save = correctedIncrement(Set.of(Field.of(Blob.utf8("nonce"), DataType.FLAG)));
+  void givesAllCopiesOfIncrementThatRemovesItsNonceToOnePrimary() {
+    WritePlan save = incrementRemoving("a1");
 
     for (NodeId origin : ALL) {
       assertThat(CoordinatorChoice.candidates(save, origin, "bob", ALL)).containsExactly(BOB);
@@ -64,10 +64,9 @@ class CoordinatorChoiceTest {
     assertThat(CoordinatorChoice.candidates(save, CAT, "bob", Set.of(ANN, CAT, DAN))).isEmpty();
   }
 
-  /** It has no mark, so a fixed coordinator would only make it fail more often. */
   @Test
-  void offersIncrementWithoutRemoveToAllCandidates() {
-    assertThat(CoordinatorChoice.candidates(correctedIncrement(Set.of()), CAT, "", ALL)).hasSize(5);
+  void offersOtherCorrectedIncrementsToAllCandidates() {
+    assertThat(CoordinatorChoice.candidates(incrementRemoving("gift"), CAT, "", ALL)).hasSize(5);
   }
 
   @Test
@@ -127,11 +126,12 @@ class CoordinatorChoiceTest {
     return CoordinatorChoice.candidates(PLAN, self, fastest, reachable);
   }
 
-  private static WritePlan correctedIncrement(Set<Field> removed) {
+  private static WritePlan incrementRemoving(String flag) {
+    Set<Field> removed = Set.of(Field.of(Blob.utf8(flag), DataType.FLAG));
     Map<Field, Operation> tea =
         Map.of(Field.of(Blob.utf8("tea"), DataType.COUNTER), new Operation.Increment(2));
     return PLAN.identified(
-        new WriteIdentity(new HybridTime(7), 1, WriteIdentity.Attempt.CORRECTED),
+        new WriteIdentity(new HybridTime(7), 0xa1, WriteIdentity.Attempt.CORRECTED),
         OperationFormat.encode(
             DataType.MAP, new Operation.UpdateMap(new TreeMap<>(tea), new TreeSet<>(removed))));
   }

@@ -158,6 +158,15 @@ class MovingPartitionTest extends WriteRoundFixture {
   }
 
   @Test
+  void returnsRingChangedWhenFallbackHasNewerRing() {
+    beginWrite(PENDING, 0, new Need(Requirement.W, 2));
+    created(Set.of(ANN, BOB, EVE));
+    refusedBy(EVE, Reason.RING_CHANGED);
+    assertThat(step.effects()).containsExactly(new RequireRepair(CAT));
+    assertThat(step.next().onDeadline().effects()).startsWith(WRITE_MOVED);
+  }
+
+  @Test
   void returnsWrittenWhenEnoughOtherReplicasStore() {
     beginWrite(PENDING, 0, new Need(Requirement.W, 2));
     created(ALL);
