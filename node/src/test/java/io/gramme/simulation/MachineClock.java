@@ -72,6 +72,7 @@ final class MachineClock implements SteadyClock.Memory, NodeTime {
   void boot(long wrongMillis, long forMillis) {
     isNew = false;
     storedOffset = OptionalLong.empty();
+    jumpMillis = 0;
     bootErrorMillis = wrongMillis;
     world.timeline.after(forMillis, () -> bootErrorMillis = 0);
   }
@@ -93,8 +94,9 @@ final class MachineClock implements SteadyClock.Memory, NodeTime {
     errorMillis = world.random.between(-max, max);
   }
 
+  /** A start would take the jump for its time, and its versions would outlast the history. */
   void jump(long millis) {
-    jumpMillis = millis;
+    jumpMillis = isBooting() ? 0 : millis;
   }
 
   void correct() {

@@ -6,7 +6,6 @@ import io.gramme.platform.admission.WorkKind;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.Expired;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import java.time.Duration;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -30,10 +29,6 @@ public final class ExpiryPlan implements ScanPlan {
   public ExpiryPlan(ExpirySettings settings, Supplier<Removal> removal) {
     this.settings = settings;
     this.removal = removal;
-  }
-
-  public ExpiryPlan(ExpirySettings settings, BooleanSupplier isClockUncertain) {
-    this(settings, () -> isClockUncertain.getAsBoolean() ? Removal.PAUSED : Removal.USUAL);
   }
 
   @Override

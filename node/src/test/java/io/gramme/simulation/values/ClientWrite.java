@@ -4,6 +4,7 @@ import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.ring.Ring;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOutcome;
+import io.gramme.simulation.Event;
 import io.gramme.simulation.KeyValue;
 import io.gramme.simulation.Machine;
 import io.gramme.simulation.NodeProcess;
@@ -179,6 +180,11 @@ final class ClientWrite {
   private void answered(Content sent, Object origin) {
     ClientRequest request = requests.of(sent.payload());
     client.note(item, "ends", request);
-    requests.ended(request, origin, cluster.world.disturbances.latestClockMillis());
+    // An origin follows no time of a wrong clock, so only the clocks order its requests then.
+    boolean keepsOrder = !cluster.world.hasHappened(Event.STARTS_WITH_WRONG_CLOCK);
+    requests.ended(
+        request,
+        keepsOrder ? origin : new Object(),
+        cluster.world.disturbances.latestClockMillis());
   }
 }
