@@ -95,8 +95,9 @@ record ReplicaChecks(World world, Map<Key, MapHistory> maps) implements Observer
     records.forEach(
         (key, before) -> {
           Siblings after = at.record(key).siblings();
-          if (after.equals(before) || at.isDamaged()) return;
+          if (after.equals(before)) return;
           maps.get(key).judgedAt(at.wallMillis());
+          if (at.isDamaged()) return;
           if (!after.isEmpty()) check(at, key, after, before.seen());
           else maps.get(key).checkKept(after, before.seen());
           if (after.isEmpty() && before.hasExpiringState())
