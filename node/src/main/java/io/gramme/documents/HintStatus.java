@@ -1,5 +1,6 @@
 package io.gramme.documents;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
 
@@ -44,7 +45,7 @@ public record HintStatus(
       long oldestSinceMillis,
       long delivered,
       long damaged,
-      long refused,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long refused,
       boolean isDelivering,
       String lastError,
       long nextAttemptMillis) {
