@@ -2,6 +2,7 @@ package io.gramme.request.coordination.write;
 
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.NodeTime;
 import io.gramme.core.causality.RequestMarks;
 import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.model.DataTypeUpdate;
@@ -45,8 +46,12 @@ public record WriteIdentities(
             : ageMillis > RequestMarks.SINGLE_MILLIS;
     if (!isWrong) return Optional.empty();
     // With another time, a repeat would be a second write.
+    if (identity.isRepeat()) return Optional.of(new Refusal.OutcomeUnknown());
+    // A corrected time is final, so that of a slow clock would lose against the stored version.
     return Optional.of(
-        identity.isRepeat() ? new Refusal.OutcomeUnknown() : new Refusal.WrongTime(after(read)));
+        clock.time().isDisputed()
+            ? new Refusal.NotReady(NodeTime.DISPUTED)
+            : new Refusal.WrongTime(after(read)));
   }
 
   /** The plan with an identity, and with an expiry time in place of a lifetime. */
