@@ -202,6 +202,6 @@ public final class RingBoundary implements NodeClient {
     return new NodeUnreachableException(
         "The node at "
             + node
-            + " does not confirm that it is the member with this address. Run the command in the network of the ring, and give --node the address that a member advertises");
+            + " does not confirm that it is the member with this address, so it may belong to another ring; see status --cluster. Behind a tunnel, run the command in the network of the ring, and give --node the address that a member advertises");
   }
 }

@@ -48,7 +48,7 @@ public record BucketRisks(Ring now, RingVersion target, BucketQuorums quorums) {
             "all replicas of some keys would be lost in "
                 + Names.first(names)
                 + ": bring back the node or its disk",
-            "these keys are lost"));
+            "keys are lost in " + Names.first(names)));
   }
 
   private boolean losesKeys(int replicas, Set<NodeId> remaining) {

@@ -129,6 +129,11 @@ final class MemberReports {
     update(member, known -> new Entry(known.address(), known.last(), 0, 0));
   }
 
+  /** The last report can be from that node: before it had its ring, it passed as a wiped member. */
+  synchronized void onOtherRing(NodeId member) {
+    entries.remove(member);
+  }
+
   private Entry entry(NodeId member) {
     return entries.getOrDefault(member, Entry.NONE);
   }

@@ -194,6 +194,11 @@ public final class OverviewService implements Overview {
    */
   public void sample() {
     own.sample();
+    view.probeAnswers()
+        .forEach(
+            (member, answer) -> {
+              if (view.state().identity().excludes(answer.ring())) reports.onOtherRing(member);
+            });
     Set<String> due = new HashSet<>();
     for (Peers.Peer peer : view.peers().byId().values()) {
       if (!peer.isReachable()) reports.onUnreachable(peer.id());

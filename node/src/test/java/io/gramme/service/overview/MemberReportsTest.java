@@ -63,6 +63,13 @@ class MemberReportsTest {
   }
 
   @Test
+  void namesNoInstallationOfNodeOfAnotherRing() {
+    answerOnce();
+    reports.onOtherRing(BOB);
+    assertThat(reports.installation(BOB)).isEqualTo(MemberReport.NONE.installation());
+  }
+
+  @Test
   void lateResponseEndsSilence() {
     request();
     nowMillis += MemberReports.MAX_SILENCE_MILLIS;
