@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -69,6 +70,7 @@ public final class Ring {
   private final Stage[] stages;
   private final boolean isSettled;
   private final Set<NodeId> participants;
+  private final Set<NodeId> departing;
 
   private Ring(Base base, TransferMarks marks) {
     if (!marks.of().equals(base.id()))
@@ -84,6 +86,10 @@ public final class Ring {
     }
     this.isSettled = settled;
     this.participants = participants(settled);
+    this.departing =
+        participants.stream()
+            .filter(it -> !isMember(it) && hasNoPendingPartition(it))
+            .collect(Collectors.toUnmodifiableSet());
   }
 
   /** The ring of a version without transfer marks. */
@@ -356,9 +362,12 @@ public final class Ring {
     return participants.contains(node) && !isMember(node);
   }
 
-  /** Whether a node is outside the ring, or if only fences are left of its leave. */
+  /** Whether a node is outside the ring, or only fences are left of its leave. */
   public boolean isDeparting(NodeId node) {
-    if (!isLeaving(node)) return !isMember(node);
+    return departing.contains(node) || !participants.contains(node);
+  }
+
+  private boolean hasNoPendingPartition(NodeId node) {
     return IntStream.range(0, stages.length)
         .noneMatch(p -> stages[p] == Stage.PENDING && isPrimary(node, p, version().replicas()));
   }

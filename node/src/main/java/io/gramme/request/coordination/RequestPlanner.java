@@ -20,6 +20,7 @@ import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.Stage;
 import io.gramme.request.coordination.WriteOptions.SyncOnWrite;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -133,13 +134,19 @@ public record RequestPlanner(Ring ring, BucketProperties bucket) {
     return bucket.strictQuorum() ? List.of() : otherNodes(ring, partition, replicas);
   }
 
-  /** The nodes that are not primaries, in the order of the preference list. */
+  /**
+   * The nodes that are not primaries, in the order of the preference list. Departing ones come
+   * last, because they take no hints.
+   */
   public static List<NodeId> otherNodes(Ring ring, int partition, ReplicaSet replicas) {
     List<NodeId> preference = ring.preferenceList(partition);
     List<NodeId> primaries = replicas.primaries();
     if (ring.stage(partition) == Stage.SETTLED)
       return preference.subList(primaries.size(), preference.size());
-    return preference.stream().filter(node -> !primaries.contains(node)).toList();
+    return preference.stream()
+        .filter(node -> !primaries.contains(node))
+        .sorted(Comparator.comparing(ring::isDeparting))
+        .toList();
   }
 
   /** The counts that a request must reach. Quorum words refer to {@code replicas}. */

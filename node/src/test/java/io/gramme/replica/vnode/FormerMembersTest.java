@@ -20,6 +20,8 @@ import io.gramme.replica.vnode.protocol.VnodeProtocol.Merge;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.MergeCause;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
+import io.gramme.request.coordination.ReplicaSet;
+import io.gramme.request.coordination.RequestPlanner;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -85,6 +87,17 @@ class FormerMembersTest {
 
     fences.onHintsDelivered(JOINT.id());
     assertThat(guard(ANN).refusal(fence)).isEmpty();
+  }
+
+  @Test
+  void offersDepartingNodeAsLastFallback() {
+    for (int partition : BEFORE.partitionsOf(BOB)) assertIsLastFallback(partition);
+    for (int partition : BEFORE.partitionsOf(STAYING.get(1).id())) assertIsLastFallback(partition);
+  }
+
+  private static void assertIsLastFallback(int partition) {
+    assertThat(RequestPlanner.otherNodes(JOINT, partition, ReplicaSet.of(JOINT, partition, 1)))
+        .endsWith(ANN);
   }
 
   private Optional<Reason> refusalOfMerge(long stamp) {

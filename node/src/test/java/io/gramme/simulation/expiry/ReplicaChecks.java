@@ -67,7 +67,8 @@ record ReplicaChecks(World world, Map<Key, MapHistory> maps) implements Observer
     LocalRecord before = stored.get();
     serving.run();
     LocalRecord after = stored.get();
-    if (after.dots().equals(before.dots())) return;
+    // The same turn can remove a delivered hint, and refuse the update.
+    if (after.siblings().isEmpty() || after.dots().equals(before.dots())) return;
     Dot dot = new Dot(after.dots().writerId(), after.dots().counter());
     for (Version version : after.siblings().versions()) {
       if (!version.dot().equals(dot)) continue;

@@ -112,7 +112,8 @@ final class Recorder implements Observer {
     serving.run();
     isCreating = false;
     LocalRecord after = stored.get();
-    if (!after.dots().equals(before.dots())) onCreated(at, creation, before, after);
+    if (!after.siblings().isEmpty() && !after.dots().equals(before.dots()))
+      onCreated(at, creation, before, after);
     oracle.of(creation.item()).stored(at.id, after.siblings(), Durability.BUFFERED);
     deferred.forEach(Runnable::run);
     deferred.clear();
