@@ -118,11 +118,19 @@ class ClusterSimulationTest {
     assertThat(world.runUntilHealed().violation()).isEmpty();
   }
 
-  /** A tombstone is reaped after the commit of the join, and before the node receives that ring. */
+  /** The history has no fault of a disk, so only a former member can be outdated. */
   @Test
   @Tag("cluster")
-  void setsDeletedValueAsideWhenFormerMemberJoinsDuringReaping() {
-    Verdict verdict = HISTORIES.run(2507, PlantedFault.NONE);
+  void setsDataAsideWhenFormerMemberJoinsAfterReaping() {
+    Verdict verdict =
+        LongStream.rangeClosed(1, MAX_SEARCH)
+            .mapToObj(
+                seed ->
+                    World.of(Scenario.of(seed).faults(Fault.CHANGE_MEMBERS, Fault.DELAY_GOSSIP)))
+            .map(world -> world.add(new ValueClients(world)).runUntilHealed())
+            .filter(it -> it.violation().isPresent() || it.count(Event.OUTDATED_DISKS) > 0)
+            .findFirst()
+            .orElseThrow();
     assertThat(verdict.violation()).isEmpty();
     assertThat(verdict.counts()).containsKey(Event.OUTDATED_DISKS);
   }
