@@ -8,6 +8,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.RingIdentity;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,13 +28,17 @@ class RingPathsTest {
   private static final RingIdentity THEIRS = RELEASED.foundedBy(List.of("theirs"));
   private static final Config REMOTE =
       ConfigFactory.parseString(
-          """
+              """
           pekko {
             actor.provider = remote
             loglevel = OFF
             remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
+            remote.artery.advanced.compression.actor-refs.advertisement-interval = 50ms
           }
-          """);
+          """)
+          .withFallback(
+              ConfigFactory.parseResources("gramme-node.conf")
+                  .withOnlyPath("pekko.remote.artery.advanced.compression"));
 
   @AutoClose("shutdownTestKit")
   private final ActorTestKit sender = ActorTestKit.create("gramme", REMOTE);
@@ -74,6 +79,24 @@ class RingPathsTest {
     received.expectMessage("key");
     refs.on(BOB, afterAnswer(RELEASED)).tell("without founders");
     received.expectMessage("without founders");
+  }
+
+  /** The early messages span many intervals in which Pekko could compress their path. */
+  @Test
+  void deliversDataAfterManyMessagesHaveArrivedBeforeTheRing() {
+    open(RingIdentity.NONE);
+    Peers peers = afterAnswer(RingIdentity.NONE);
+    for (int i = 0; i < 50; i++) {
+      refs.on(BOB, peers).tell("early key");
+      refs.forGossip(BOB, peers).tell("gossip");
+      received.expectMessage("gossip");
+      received.expectNoMessage(Duration.ofMillis(10));
+    }
+
+    open(OURS);
+    refs.on(BOB, peers).tell("key");
+
+    received.expectMessage("key");
   }
 
   private Behavior<RingIdentity> guardian() {
