@@ -72,7 +72,6 @@ final class MachineClock implements SteadyClock.Memory, NodeTime {
   void boot(long wrongMillis, long forMillis) {
     isNew = false;
     storedOffset = OptionalLong.empty();
-    jumpMillis = 0;
     bootErrorMillis = wrongMillis;
     world.timeline.after(forMillis, () -> bootErrorMillis = 0);
   }
@@ -94,9 +93,12 @@ final class MachineClock implements SteadyClock.Memory, NodeTime {
     errorMillis = world.random.between(-max, max);
   }
 
-  /** A start would take the jump for its time, and its versions would outlast the history. */
+  boolean hasJumped() {
+    return jumpMillis != 0;
+  }
+
   void jump(long millis) {
-    jumpMillis = isBooting() ? 0 : millis;
+    jumpMillis = millis;
   }
 
   void correct() {

@@ -228,7 +228,8 @@ public final class Nemesis {
     List<Machine> others =
         world.members.participants().stream().filter(it -> it != machine).toList();
     if (others.size() < 2
-        || world.members.inService().stream().anyMatch(it -> it.clock.isBooting())) return;
+        || world.members.inService().stream()
+            .anyMatch(it -> it.clock.isBooting() || it.clock.hasJumped())) return;
     long wrongMillis = random.chance(600) ? BOOT_LEAD_MILLIS : -JUMP_MILLIS;
     int forMillis = random.between(2_000, 15_000);
     world.count(Event.CLOCK_JUMPS, 1);
@@ -240,6 +241,8 @@ public final class Nemesis {
   }
 
   private void jumpClocks(Machine machine) {
+    // With a wrong start, the wrong clocks could be a majority, against which nothing is promised.
+    if (world.members.inService().stream().anyMatch(it -> it.clock.isBooting())) return;
     world.count(Event.CLOCK_JUMPS, 1);
     long millis = random.chance(500) ? JUMP_MILLIS : -JUMP_MILLIS;
     List<Machine> all = random.chance(300) ? world.members.inService() : List.of(machine);

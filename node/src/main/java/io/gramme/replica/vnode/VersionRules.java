@@ -152,7 +152,7 @@ record VersionRules(
     RequestMarks.Change marks =
         update.isRepeatable() || operation.isRemoving()
             ? marking(Limits.DATA_TYPE, operation.isRemoving())
-            : (inherited, dot) -> inherited.retained(Limits.DATA_TYPE, identity().time().millis());
+            : (inherited, dot) -> inherited.retained(Limits.DATA_TYPE, agingMillis());
     Siblings current = record.currentAt(identity().time().atLeastAfter(seen.latestTime()));
     // A remove would wait for ever for the marked dots of an expired state.
     VersionVector merged = current == record.siblings() ? dots : current.seen();
@@ -227,9 +227,17 @@ record VersionRules(
         areUnderWay ? Reason.TOO_MANY_PENDING_REMOVES : Reason.CONTEXT_OUTDATED);
   }
 
+  /** The time by which marks age. That of a fast clock would drop those of running requests. */
+  private long agingMillis() {
+    return source.clock().time().isDisputed()
+        ? 0
+        : Math.min(
+            identity().time().millis(), source.wallMillis() + source.clock().maxLeadMillis());
+  }
+
   private RequestMarks.Change marking(Limits marks, boolean isRemove) {
     return (inherited, dot) ->
-        inherited.retained(marks, identity().time().millis()).with(identity(), dot, isRemove);
+        inherited.retained(marks, agingMillis()).with(identity(), dot, isRemove);
   }
 
   /**
