@@ -76,7 +76,7 @@ public final class DiskCheck {
    * mark. In a ring that is new or was restored, no member has one.
    */
   private boolean mayFollow(List<ProbeAnswer> members, PeerEndpoints ring) {
-    if (disk.mark().stored() > 0 || ring.epoch() == 1) return !members.isEmpty();
+    if (disk.mark().stored() > 0) return !members.isEmpty();
     for (ProbeAnswer member : members) {
       if (member.ringEpoch() < ring.epoch()) continue;
       if (member.mark().stored() > 0) return true;

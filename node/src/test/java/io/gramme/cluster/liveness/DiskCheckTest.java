@@ -61,7 +61,12 @@ class DiskCheckTest {
   @Test
   void newDirectoryHasMarkWhenNodeBecomesMember() {
     MemoryDisk disk = new MemoryDisk(ReapMark.NEW);
-    assertThat(check(disk).mayUsePeers(List.of(answer(BOB, ReapMark.NEW, true)), RING)).isTrue();
+    assertThat(
+            check(disk)
+                .mayUsePeers(
+                    List.of(answer(BOB, ReapMark.NEW, true), answer(CAT, ReapMark.NEW, true)),
+                    RING))
+        .isTrue();
     assertThat(disk.mark()).isEqualTo(new ReapMark(1, 0));
   }
 
@@ -78,6 +83,14 @@ class DiskCheckTest {
     MemoryDisk disk = new MemoryDisk(ReapMark.NEW);
     check(disk).mayUsePeers(List.of(afterJoin(BOB, new ReapMark(7, 6))), AFTER_JOIN);
     assertThat(check(disk).mayUsePeers(List.of(current(BOB)), AFTER_JOIN)).isTrue();
+  }
+
+  @Test
+  void keepsDataOfWipedNodeThatHasFirstMetAnotherWipedOne() {
+    MemoryDisk disk = new MemoryDisk(ReapMark.NEW);
+    check(disk).mayUsePeers(List.of(answer(BOB, ReapMark.NEW, true)), RING);
+
+    assertThat(check(disk).mayUsePeers(List.of(current(CAT)), RING)).isTrue();
   }
 
   @Test
