@@ -1,5 +1,7 @@
 package io.gramme.multijvm;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -34,6 +36,17 @@ class UpgradeTest extends UpgradeAndReturn {
   @Override
   void checkWithAllUpgraded() {
     RenewedKey.assertRenewedBy(first.client());
+    Waiting.that("all members have one identity")
+        .until(
+            () ->
+                !ringIdAt(first).isEmpty()
+                    && JVMS.all().stream().map(UpgradeTest::ringIdAt).distinct().count() == 1);
+  }
+
+  private static String ringIdAt(NodeProcess node) {
+    String self = node.client().send(node.client().request("/internal/self")).body();
+    Matcher id = Pattern.compile("\"ring_id\" ?: ?\"(\\w+)\"").matcher(self);
+    return id.find() ? id.group(1) : "";
   }
 
   @Override
