@@ -172,8 +172,14 @@ public final class HintDelivery implements DeliveryEffect.Shell {
         && round instanceof DeliveryRound.Delivering pass)
       pass.window()
           .unstored(reply.request())
+          // A hint without a stamp has only met the wrong recipient, and stays deliverable.
+          .filter(it -> stampOf(it.hint()) != VnodeProtocol.UNFENCED)
           .ifPresent(it -> refusedOfPass = refusedOfPass.with(it.hint().position().key()));
     apply(round.onRefused(reply.request(), reply.why()));
+  }
+
+  private long stampOf(AddressedHint hint) {
+    return rules.stamp(hint.hint(), view.orElseThrow(), ports.wallMillis());
   }
 
   private boolean isOutside() {
@@ -265,7 +271,7 @@ public final class HintDelivery implements DeliveryEffect.Shell {
         new VnodeProtocol.Merge(
             request,
             hint.position().partition(),
-            rules.stamp(hint.hint(), view.orElseThrow(), ports.wallMillis()),
+            stampOf(hint),
             hint.position().key(),
             hint.hint().record().siblings(),
             rules.policy(hint.position().key(), hint.hint()),

@@ -96,6 +96,7 @@ class HintBuffersTest {
               List.of(Member.of(ANN), Member.of(BOB), Member.of(new NodeId("cat"))), 16, 3));
 
   @TempDir Path root;
+  private Duration grace = Duration.ZERO;
   private final NodeStats stats = new NodeStats(0);
   private final AtomicReference<HintsView> view = new AtomicReference<>(HintsView.NONE);
   private final Fences fences = new Fences();
@@ -163,10 +164,7 @@ class HintBuffersTest {
                     target.getRef(),
                     admission,
                     new HintRules(
-                        settings,
-                        new RecordRules(20, 10, 1_000),
-                        Duration.ZERO,
-                        bucket -> bucketReplicas),
+                        settings, new RecordRules(20, 10, 1_000), grace, bucket -> bucketReplicas),
                     fences,
                     view::set)),
             HintBuffers.PATH);
@@ -248,6 +246,25 @@ class HintBuffersTest {
         .until(() -> view.get().hints() == 1 && view.get().document().deliverable() == 0);
     assertThat(view.get().targets().get(BOB).lastError()).startsWith("1 refused");
     assertThat(storedSiblings()).isEqualTo(sibling(1, "milk"));
+  }
+
+  @Test
+  void countsYoungHintAsDeliverableAfterRefusal() {
+    grace = Duration.ofDays(100_000);
+    start(1 << 20);
+    storeHint(1, "milk");
+    reply();
+    adopt(without(ANN));
+    setBobReachable(true);
+
+    Merge merge = merge();
+    merge.replyTo().tell(new Refused(merge.request(), BOB, Reason.RING_CHANGED));
+
+    Awaitility.await()
+        .atMost(LONG)
+        .ignoreExceptions()
+        .until(() -> !view.get().targets().get(BOB).lastError().isEmpty());
+    assertThat(view.get().document().deliverable()).isEqualTo(1);
   }
 
   private static Ring without(NodeId removed) {
