@@ -48,6 +48,9 @@ final class MapHistory {
   /** The deletes that have left no field. */
   private final List<Dot> deletes = new ArrayList<>();
 
+  /** What these deletes have superseded. A delete ends the lifetimes of those updates. */
+  private VersionVector deleted = VersionVector.EMPTY;
+
   /** The fields that a remove or a delete may have concerned. */
   private final Set<Field> removed = new HashSet<>();
 
@@ -94,7 +97,10 @@ final class MapHistory {
   /** A delete also concerns what had expired at its replica. */
   private void deleted(Version version, VersionVector seen) {
     world.count(ExpiryEvent.DELETES_OF_EXPIRING_MAPS, 1);
-    if (Siblings.of(version).isDeleted()) deletes.add(version.dot());
+    if (Siblings.of(version).isDeleted()) {
+      deletes.add(version.dot());
+      deleted = deleted.join(version.past());
+    }
     for (Update update : updates) {
       boolean hadExpired =
           update.endMillis() <= horizonMillis && version.past().covers(update.dot());
@@ -114,10 +120,21 @@ final class MapHistory {
       for (Field field : update.held())
         if (!shown.contains(field) && !removed.contains(field))
           throw violation("loses %s, which the unexpired %s held", field, update.dot());
+      if (hasEndedWithLaterMap(update, siblings)) continue;
       for (Field field : update.request().removed())
         if (shown.contains(field))
           throw violation("shows %s, which the unexpired %s has removed", field, update.dot());
     }
+  }
+
+  /** The map that follows a delete has its own end, and the earlier removes expire with it. */
+  private boolean hasEndedWithLaterMap(Update update, Siblings siblings) {
+    return deleted.covers(update.dot())
+        && siblings.versions().stream()
+            .filter(it -> it.dot().equals(update.dot()) || it.past().covers(update.dot()))
+            .map(Version::isEmptiedState)
+            .reduce(Boolean::logicalAnd)
+            .orElse(false);
   }
 
   /** Checks that a replica still supersedes all that its deletes have superseded (I7). */

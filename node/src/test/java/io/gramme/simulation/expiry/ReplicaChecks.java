@@ -53,7 +53,7 @@ record ReplicaChecks(World world, Map<Key, MapHistory> maps) implements Observer
           () -> machine.hint(it.target(), it.key()),
           serving);
     else if (command instanceof HintProtocol.StoreHint it && maps.containsKey(it.key()))
-      merge(machine, it.key(), it.siblings(), () -> machine.hint(it.target(), it.key()), serving);
+      mergeHint(machine, it, serving);
     else serving.run();
   }
 
@@ -86,6 +86,15 @@ record ReplicaChecks(World world, Map<Key, MapHistory> maps) implements Observer
     serving.run();
     Siblings after = stored.get().siblings();
     if (!after.equals(before)) check(at, key, after, before.seen().join(others.seen()));
+  }
+
+  /** The same turn can remove a delivered hint, and refuse the new one. */
+  private void mergeHint(Machine at, HintProtocol.StoreHint store, Runnable serving) {
+    Siblings before = at.hint(store.target(), store.key()).siblings();
+    serving.run();
+    Siblings after = at.hint(store.target(), store.key()).siblings();
+    if (!after.isEmpty() && !after.equals(before))
+      check(at, store.key(), after, before.seen().join(store.siblings().seen()));
   }
 
   private void maintain(Machine at, int partition, Runnable serving) {
