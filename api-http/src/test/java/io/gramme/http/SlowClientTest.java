@@ -2,6 +2,7 @@ package io.gramme.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.platform.stats.Delays;
 import io.gramme.platform.stats.SlowRequest;
 import io.gramme.platform.stats.Wait;
 import java.time.Duration;
@@ -90,7 +91,8 @@ class SlowClientTest {
               client.run();
               return !recorded(server, operation).isEmpty();
             });
-    assertThat(recorded(server, operation).get(0).waits(List.of())).containsOnlyKeys(Wait.SOCKET);
+    assertThat(recorded(server, operation).get(0).waits(new Delays().causes()))
+        .containsOnlyKeys(Wait.SOCKET);
   }
 
   private static List<SlowRequest> recorded(RunningServer server, String operation) {

@@ -2,10 +2,10 @@ package io.gramme.api.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.platform.stats.Delays;
 import io.gramme.platform.stats.SlowRequests;
 import io.gramme.platform.stats.Wait;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +24,8 @@ class SocketWaitTest {
     waitFrom(20, 23);
     wait.endRequest(slow, 0, 40 * MS);
     assertThat(slow.latest()).hasSize(1);
-    assertThat(slow.latest().get(0).waits(List.of())).isEqualTo(Map.of(Wait.SOCKET, 7 * MS));
+    assertThat(slow.latest().get(0).waits(new Delays().causes()))
+        .isEqualTo(Map.of(Wait.SOCKET, 7 * MS));
   }
 
   /** The second request must not inherit the wait of the first. */

@@ -3,7 +3,6 @@ package io.gramme.platform.stats;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 
 /**
  * A request that took long, and the steps in which it waited.
@@ -57,43 +56,14 @@ public record SlowRequest(
    *
    * @param delays periods of this node in which requests had to wait
    */
-  public Map<Wait, Long> waits(List<Delays.Period> delays) {
+  public Map<Wait, Long> waits(Delays.Causes delays) {
     Map<Wait, Long> waits = new EnumMap<>(Wait.class);
     long from = startNanos;
     for (Step step : steps) {
-      long last = from;
-      for (long point : points(from, step.endNanos(), delays)) {
-        waits.merge(cause(step.cause(), last, point, delays), point - last, Long::sum);
-        last = point;
-      }
+      delays.explain(step.cause(), from, step.endNanos(), waits);
       from = step.endNanos();
     }
     waits.values().removeIf(nanos -> nanos <= 0);
     return waits;
-  }
-
-  /** The end of a step, and all points in it at which a period begins or ends. */
-  private static Iterable<Long> points(long from, long to, List<Delays.Period> delays) {
-    TreeSet<Long> points = new TreeSet<>();
-    points.add(to);
-    for (Delays.Period each : delays) {
-      for (long point : new long[] {each.startNanos(), each.endNanos()})
-        if (point - from > 0 && to - point > 0) points.add(point);
-    }
-    return points;
-  }
-
-  private static Wait cause(Wait wait, long from, long to, List<Delays.Period> delays) {
-    Wait cause = wait;
-    for (Delays.Period each : delays) {
-      boolean explains =
-          switch (each.cause()) {
-            case COLLECTOR -> true;
-            case SCHEDULER -> cause != Wait.COLLECTOR;
-            default -> cause == Wait.MAILBOX;
-          };
-      if (explains && each.covers(from, to)) cause = each.cause();
-    }
-    return cause;
   }
 }

@@ -74,7 +74,7 @@ public final class ClientReport {
 
   /** The target, and what the slow requests of the last minute waited for longest. */
   LatencyTarget latency(long nowNanos) {
-    List<Delays.Period> delays = stats.slow().delays().latest();
+    Delays.Causes delays = stats.slow().delays().causes();
     Map<Wait, Long> waits = new EnumMap<>(Wait.class);
     Map<String, Long> peers = new HashMap<>();
     for (SlowRequest each : stats.slow().latest()) {

@@ -27,7 +27,7 @@ record SlowReport(SlowRequests slow) {
    * @param nowNanos the current time, as {@link System#nanoTime}
    */
   SlowList document(long nowMillis, long nowNanos) {
-    List<Delays.Period> delays = slow.delays().latest();
+    Delays.Causes delays = slow.delays().causes();
     List<SlowList.Request> requests = new ArrayList<>();
     for (SlowRequest each : slow.latest()) {
       long agoMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos - each.endNanos());
@@ -38,7 +38,7 @@ record SlowReport(SlowRequests slow) {
   }
 
   private static SlowList.Request request(
-      SlowRequest request, long atMillis, List<Delays.Period> delays) {
+      SlowRequest request, long atMillis, Delays.Causes delays) {
     Map<Wait, Long> waits = request.waits(delays);
     Map<String, Double> millis = new TreeMap<>();
     waits.forEach((wait, nanos) -> millis.put(name(wait), millis(nanos)));

@@ -21,7 +21,7 @@ class SlowRequestsTest {
 
   @Test
   void attributesStepsWithoutDelaysToTheirOwnCause() {
-    assertThat(request.waits(List.of()))
+    assertThat(request.waits(new Delays().causes()))
         .isEqualTo(Map.of(Wait.MAILBOX, 40 * MS, Wait.PEER, 60 * MS));
     assertThat(request.slowestPeer()).isEqualTo("bob");
   }
@@ -30,7 +30,7 @@ class SlowRequestsTest {
   @Test
   void attributesMailboxToDiskThatItsReceiverWaitedFor() {
     delay(Wait.DISK, 105, 150);
-    assertThat(request.waits(slow.delays().latest()))
+    assertThat(request.waits(slow.delays().causes()))
         .isEqualTo(Map.of(Wait.MAILBOX, 5 * MS, Wait.DISK, 35 * MS, Wait.PEER, 60 * MS));
   }
 
@@ -40,7 +40,7 @@ class SlowRequestsTest {
     delay(Wait.SCHEDULER, 120, 160);
     delay(Wait.DISK, 100, 200);
     delay(Wait.COLLECTOR, 130, 150);
-    assertThat(request.waits(slow.delays().latest()))
+    assertThat(request.waits(slow.delays().causes()))
         .isEqualTo(
             Map.of(
                 Wait.DISK,
