@@ -9,6 +9,8 @@ import io.gramme.bench.load.Beside;
 import io.gramme.bench.load.ClientBench;
 import io.gramme.bench.load.ContentionBench;
 import io.gramme.bench.load.FeedBench;
+import io.gramme.bench.load.IllBench;
+import io.gramme.bench.load.IllReport;
 import io.gramme.bench.load.PortBench;
 import io.gramme.bench.load.VersusBench;
 import io.gramme.bench.options.CannotStartException;
@@ -33,6 +35,8 @@ public final class Measure {
           Map.entry("contention-bench", ContentionBench::new),
           Map.entry("feed-bench", FeedBench::new),
           Map.entry("fuzz", Fuzz::new),
+          Map.entry("ill-bench", IllBench::new),
+          Map.entry("ill-report", IllReport::new),
           Map.entry("load-orders", LoadOrders::new),
           Map.entry("measure-coordination", MeasureCoordination::new),
           Map.entry("measure-engines", MeasureEngines::new),

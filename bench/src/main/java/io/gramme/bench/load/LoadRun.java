@@ -24,7 +24,7 @@ final class LoadRun {
   private final Scenario scenario;
   private final Duration requestTimeout;
   private final BooleanSupplier mustEnd;
-  private final Outcomes outcomes = new Outcomes();
+  private final Outcomes outcomes;
   private final Histogram reads = Outcomes.latencies();
   private final Histogram writes = Outcomes.latencies();
   private final SortedMap<String, Long> errors = new TreeMap<>();
@@ -44,6 +44,17 @@ final class LoadRun {
       Scenario scenario,
       Duration requestTimeout,
       BooleanSupplier mustEnd) {
+    this(targets, scenario, requestTimeout, mustEnd, new Outcomes());
+  }
+
+  /** Creates a run that counts its requests in the given outcomes. */
+  LoadRun(
+      List<LoadedNode> targets,
+      Scenario scenario,
+      Duration requestTimeout,
+      BooleanSupplier mustEnd,
+      Outcomes outcomes) {
+    this.outcomes = outcomes;
     this.targets = targets;
     this.scenario = scenario;
     this.requestTimeout = requestTimeout;

@@ -18,6 +18,7 @@ final class Outcomes {
 
   private static final int DIGITS = 3;
 
+  private final Listener listener;
   private Histogram reads = latencies();
   private Histogram writes = latencies();
   private long successes;
@@ -56,6 +57,20 @@ final class Outcomes {
   record Interval(
       Histogram reads, Histogram writes, long successes, SortedMap<String, Long> errors) {}
 
+  /** Receives each request when it ends. */
+  @FunctionalInterface
+  interface Listener {
+    void onEnded(long nanos, boolean hasFailed);
+  }
+
+  Outcomes() {
+    this((nanos, hasFailed) -> {});
+  }
+
+  Outcomes(Listener listener) {
+    this.listener = listener;
+  }
+
   /** An empty histogram. */
   static Histogram latencies() {
     return new Histogram(1, MAX_MICROS, DIGITS);
@@ -64,12 +79,14 @@ final class Outcomes {
   /** Counts a successful request. */
   synchronized void succeeded(Request.Kind kind, long nanos) {
     successes++;
+    listener.onEnded(nanos, false);
     took(kind, nanos);
   }
 
   /** Counts a failed request by its status, the text of its error, or that of a failure. */
   synchronized void failed(Request.Kind kind, String error, long nanos) {
     errors.merge(error, 1L, Long::sum);
+    listener.onEnded(nanos, true);
     took(kind, nanos);
   }
 

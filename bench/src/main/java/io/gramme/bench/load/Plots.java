@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -34,6 +35,34 @@ record Plots(Path directory) {
     List<Measurement> curved =
         measurements.stream().filter(one -> one.curve().size() > 1).limit(MAX_CURVES).toList();
     if (!curved.isEmpty()) write("latency.svg", distribution(curved));
+  }
+
+  /** Draws {@code ill.svg}. The ticks are the phases of the first run. */
+  void drawPhases(List<PhasedRun> runs) throws IOException {
+    List<Series> series = new ArrayList<>();
+    double last = 0;
+    for (PhasedRun run : runs) {
+      series.add(
+          new Series(
+              run.name(),
+              new Curve(run.name(), drawable(run.slowestBySecond())),
+              Form.LINE,
+              series.size()));
+      last = Math.max(last, Collections.max(run.boundaries()));
+    }
+    PhasedRun first = runs.get(0);
+    Axis x =
+        new Axis(
+            "seconds: " + String.join(", ", first.phases().values()),
+            0,
+            last,
+            false,
+            first.boundaries());
+    Files.createDirectories(directory);
+    write(
+        "ill.svg",
+        new Chart(
+            "The slowest request of each second, beside an ill member", x, millis(series), series));
   }
 
   /** The median and the 99.9th percentile of reads and writes for each second. */

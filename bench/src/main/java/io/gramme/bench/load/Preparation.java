@@ -81,7 +81,7 @@ final class Preparation {
       NodeConsole console = targets.get(0).console();
       String type = scenario.type().orElseThrow();
       if (scenario.isConsistent()) console.createConsistentType(type);
-      else console.createType(type, "set");
+      else console.createType(type, scenario.dataType().orElseThrow());
     } catch (OperationFailedException e) {
       throw new IOException(e.getMessage(), e);
     } catch (InterruptedException e) {

@@ -6,7 +6,9 @@ import io.gramme.bench.load.Outcomes.Failure;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** The requests of a scenario as GET and SET of Redis. Each key begins with the bucket's name. */
+/**
+ * The requests of a scenario as GET, SET and INCR of Redis. Each key begins with the bucket's name.
+ */
 final class RedisConversation implements Conversation {
 
   private static final String WAIT_QUERY = "wait=1";
@@ -20,6 +22,7 @@ final class RedisConversation implements Conversation {
   private final Bodies bodies;
   private final String prefix;
   private final boolean waits;
+  private final boolean increments;
   private final byte[] endOfWrite;
   private final StringBuilder line = new StringBuilder();
   private Request.Kind kind = Request.Kind.READ;
@@ -31,7 +34,8 @@ final class RedisConversation implements Conversation {
   RedisConversation(Scenario scenario, Bodies bodies) {
     this.bodies = bodies;
     this.prefix = scenario.bucket() + ":";
-    this.waits = scenario.writeQuery().equals(WAIT_QUERY);
+    this.increments = scenario.write() == WriteForm.INCREMENT;
+    this.waits = !increments && scenario.writeQuery().equals(WAIT_QUERY);
     this.endOfWrite = ("\r\n" + (waits ? WAIT : "")).getBytes(US_ASCII);
     Scenario.require(scenario.readQuery().isEmpty(), "read-query", scenario.readQuery());
     Scenario.require(
@@ -48,6 +52,7 @@ final class RedisConversation implements Conversation {
     String name = prefix + kind.keyPrefix() + request.key();
     String key = "$" + name.length() + "\r\n" + name + "\r\n";
     if (kind.reads()) return new ByteBuffer[] {bytesOf("*2\r\n$3\r\nGET\r\n" + key)};
+    if (increments) return new ByteBuffer[] {bytesOf("*2\r\n$4\r\nINCR\r\n" + key)};
     ByteBuffer head = bytesOf("*3\r\n$3\r\nSET\r\n" + key + "$" + bodies.length() + "\r\n");
     return new ByteBuffer[] {head, bodies.next(), ByteBuffer.wrap(endOfWrite)};
   }
@@ -82,6 +87,7 @@ final class RedisConversation implements Conversation {
     missingReplies--;
     if (reply.startsWith("-")) fail(reply.substring(1, Math.min(reply.length(), MAX_ERROR_CHARS)));
     else if (kind.reads()) return beginValue(reply);
+    else if (increments) return reply.startsWith(":");
     else if (reply.equals(":0")) fail("no replica");
     else return waits && missingReplies == 0 ? reply.startsWith(":") : reply.equals("+OK");
     return true;

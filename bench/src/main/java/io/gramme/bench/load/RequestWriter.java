@@ -33,7 +33,7 @@ final class RequestWriter {
    */
   RequestWriter(Scenario scenario, int bodyBytes, Optional<SecureAccess> access) {
     String bucket = scenario.bucketPath();
-    String path = " " + bucket + (scenario.hasSets() ? "/datatypes/" : "/keys/");
+    String path = " " + bucket + (scenario.dataType().isPresent() ? "/datatypes/" : "/keys/");
     indexes = scenario.indexes();
     indexHeaders =
         IntStream.range(0, indexes.entries())

@@ -93,11 +93,13 @@ record Scenario(
       throw new IllegalArgumentException("consistent needs no elements and no properties");
     if (protocol.isRedis() && !isConsistent)
       throw new IllegalArgumentException("the protocols of Redis need consistent");
+    boolean hasWrite =
+        protocol == Protocol.HTTP || protocol.isRedis() && write == WriteForm.INCREMENT;
     if (write != WriteForm.PUT
-        && (protocol != Protocol.HTTP || elements > 0 || indexes.entries() > 0 || records.isJson()))
+        && (!hasWrite || elements > 0 || indexes.entries() > 0 || records.isJson()))
       throw new IllegalArgumentException(
           "this write needs the protocol http, and no elements, entries or json");
-    if (write == WriteForm.INCREMENT && reads > 0)
+    if ((write == WriteForm.INCREMENT || write == WriteForm.CART_INCREMENT) && reads > 0)
       throw new IllegalArgumentException("increments need reads = 0");
     if (indexes.results() > 0 && keys % indexes.results() != 0)
       throw new IllegalArgumentException("keys must be a multiple of results");
@@ -207,7 +209,13 @@ record Scenario(
   Optional<String> type() {
     if (protocol.isRedis()) return Optional.of("redis");
     if (isConsistent) return Optional.of("bench-consistent");
-    return hasSets() ? Optional.of("bench-sets") : Optional.empty();
+    return dataType().map(it -> "bench-" + it + "s");
+  }
+
+  /** The convergent data type of the keys; empty for values. */
+  Optional<String> dataType() {
+    if (write == WriteForm.CART_INCREMENT) return Optional.of("map");
+    return hasSets() ? Optional.of("set") : Optional.empty();
   }
 
   /** The HTTP path of the bucket. */

@@ -1,5 +1,7 @@
 package io.gramme.bench.load;
 
+import java.nio.charset.StandardCharsets;
+
 /** The request with which a scenario writes a key. */
 enum WriteForm {
   /** Stores random bytes, or updates a set. */
@@ -12,6 +14,8 @@ enum WriteForm {
   PUT_OBJECT("PUT", "-objects", "Content-Type: application/json\r\n"),
   /** Gives that field another text of the same length. */
   MERGE_PATCH("PATCH", "-objects", "Content-Type: application/merge-patch+json\r\n"),
+  /** Adds 1 to a counter in a map. */
+  CART_INCREMENT("POST", "-carts", "Content-Type: application/json\r\n"),
   /** Adds 1. */
   INCREMENT("PATCH", "-numbers", "Content-Type: application/vnd.gramme.increment\r\n");
 
@@ -55,7 +59,7 @@ enum WriteForm {
     return switch (this) {
       case RENEWAL -> PUT_EXPIRING;
       case MERGE_PATCH -> PUT_OBJECT;
-      case PUT, PUT_EXPIRING, PUT_OBJECT, INCREMENT -> this;
+      case PUT, PUT_EXPIRING, PUT_OBJECT, CART_INCREMENT, INCREMENT -> this;
     };
   }
 
@@ -64,6 +68,8 @@ enum WriteForm {
       case PUT, PUT_EXPIRING -> Bodies.random(valueBytes);
       case PUT_OBJECT, MERGE_PATCH -> Bodies.objects(valueBytes);
       case RENEWAL -> Bodies.always(new byte[0]);
+      case CART_INCREMENT ->
+          Bodies.always("{\"update\":{\"milk_counter\":1}}".getBytes(StandardCharsets.US_ASCII));
       case INCREMENT -> Bodies.always(new byte[] {'1'});
     };
   }
