@@ -65,7 +65,7 @@ public record HttpServer(
         new Router(resources, audit, names(settings.host()), recipient, !operators.isOpen());
     ResponseWriter responses =
         new ResponseWriter(
-            new RingHeader(admin::ringEpoch),
+            new RingHeader(admin::ringEpoch, admin::lateMembers),
             new ResponseDate(services.store()::nowMillis),
             memory.responses(),
             settings.bodyTimeout(),

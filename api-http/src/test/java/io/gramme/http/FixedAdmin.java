@@ -34,6 +34,7 @@ final class FixedAdmin implements Admin {
   private static final NodeId CUT_OFF = new NodeId("eve");
 
   private final List<NodeId> askers = new CopyOnWriteArrayList<>();
+  private volatile Set<NodeId> late = Set.of();
   private volatile List<String> reasons = List.of();
   private volatile long epoch = 1;
   private volatile boolean isLeaving;
@@ -99,6 +100,15 @@ final class FixedAdmin implements Admin {
   @Override
   public Optional<String> ringIdentity() {
     return self().ringId();
+  }
+
+  public void hasLateMembers(Set<NodeId> members) {
+    late = members;
+  }
+
+  @Override
+  public Set<NodeId> lateMembers() {
+    return late;
   }
 
   @Override

@@ -2,6 +2,8 @@ package io.gramme.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.core.model.NodeId;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,10 +54,18 @@ class RingHeaderTest {
   @Test
   void createsHeaderOncePerRing() {
     AtomicLong epoch = new AtomicLong(3);
-    RingHeader header = new RingHeader(epoch::get);
+    RingHeader header = new RingHeader(epoch::get, Set::of);
     var third = header.current().orElseThrow();
     assertThat(header.current().orElseThrow()).isSameAs(third);
     epoch.set(4);
     assertThat(header.current().orElseThrow().value()).isEqualTo("4");
+  }
+
+  @Test
+  void namesMembersOnlyWhileTheyAreLate() {
+    server.admin.hasLateMembers(Set.of(new NodeId("cat"), new NodeId("bob")));
+    assertThat(server.send("GET /ping HTTP/1.1").find("X-Gramme-Late")).contains("bob,cat");
+    server.admin.hasLateMembers(Set.of());
+    assertThat(server.send("GET /ping HTTP/1.1").find("X-Gramme-Late")).isEmpty();
   }
 }

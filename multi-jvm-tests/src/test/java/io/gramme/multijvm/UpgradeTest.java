@@ -31,11 +31,13 @@ class UpgradeTest extends UpgradeAndReturn {
     RenewedKey.assertRenewalReadBy(first.client());
     RedisKeys.createType(first.client());
     RedisKeys.assertCountedBeside(redisOfFirst(), second.client(), 10);
+    RedisKeys.assertCountedByAll(JVMS.all());
   }
 
   @Override
   void checkWithAllUpgraded() {
     RenewedKey.assertRenewedBy(first.client());
+    RedisKeys.assertCountedByAll(JVMS.all());
     Waiting.that("all members have one identity")
         .until(
             () ->
@@ -54,6 +56,7 @@ class UpgradeTest extends UpgradeAndReturn {
     super.checkWithSecondBack(indexed);
     RenewedKey.assertRenewalReadBy(second.client());
     RedisKeys.assertCountedBeside(redisOfFirst(), second.client(), 20);
+    RedisKeys.assertCountedByAll(JVMS.all());
   }
 
   private static RedisTools redisOfFirst() {

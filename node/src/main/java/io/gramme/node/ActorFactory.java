@@ -244,7 +244,8 @@ final class ActorFactory {
             rules,
             dependencies.settings().requests(),
             dependencies.settings().repair().tombstones().grace(),
-            dependencies.directory().writes()::isFailing));
+            dependencies.directory().writes()::isFailing,
+            dependencies.view().lateness()));
   }
 
   ConsensusRequests consensus(ActorSystem<?> system, ActorRef<Coordinators.Command> coordinators) {

@@ -1,5 +1,6 @@
 package io.gramme.node;
 
+import io.gramme.cluster.liveness.Lateness;
 import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.model.Feature;
@@ -64,6 +65,16 @@ record NodeConsensusHost(
   @Override
   public long wallMillis() {
     return view.time().getAsLong();
+  }
+
+  @Override
+  public long nanoTime() {
+    return System.nanoTime();
+  }
+
+  @Override
+  public Lateness lateness() {
+    return view.lateness();
   }
 
   @Override

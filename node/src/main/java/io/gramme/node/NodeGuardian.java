@@ -194,6 +194,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     coordinators = start(actors.coordinators(vnodes, hints), Coordinators.PATH);
     ConsensusRequests consensus = actors.consensus(context.getSystem(), coordinators);
     start(ConsensusInbox.create(consensus), ConsensusInbox.PATH);
+    RequestDrain.register(context.getSystem(), coordinators, consensus);
     var queries =
         start(actors.queries(context.getSystem(), vnodes, coordinators), QueryCoordinator.PATH);
     var feeds = startFeeds(actors.feeds(), admission);

@@ -3,6 +3,7 @@ package io.gramme.service;
 import io.gramme.cluster.access.AccessCatalog;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.liveness.FormatVersions;
+import io.gramme.cluster.liveness.Lateness;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.liveness.ProbeAnswer;
@@ -40,6 +41,7 @@ public final class NodeView {
   private final HybridClock clock;
   private final Optional<NodeTls> tls;
   private final WatchedKeys watchedKeys = new WatchedKeys();
+  private final Lateness lateness = new Lateness(System::nanoTime);
   private volatile Ring ring;
   private volatile RingState state;
   private volatile MembershipStatus membershipStatus = MembershipStatus.UNKNOWN;
@@ -72,6 +74,11 @@ public final class NodeView {
     this.time = time;
     this.clock = clock;
     this.tls = tls;
+  }
+
+  /** Which nodes respond late to the requests of this one. */
+  public Lateness lateness() {
+    return lateness;
   }
 
   public void publishRing(Ring now) {

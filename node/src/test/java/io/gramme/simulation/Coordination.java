@@ -80,6 +80,11 @@ final class Coordination implements Transport {
   }
 
   @Override
+  public boolean hasEarlierVersion() {
+    return world.scenario.hasEarlierVersion;
+  }
+
+  @Override
   public ActorRef<Reply> replies() {
     return replies;
   }

@@ -9,6 +9,10 @@ public final class Hardware {
   /** The longest time of a batch; 0 for the time of the scenario. */
   int slowMillis;
 
+  public void slowDown(int maxMillis) {
+    slowMillis = maxMillis;
+  }
+
   public boolean isFull() {
     return isFull;
   }

@@ -3,6 +3,7 @@ package io.gramme.simulation;
 import io.gramme.core.model.NodeId;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.ToIntBiFunction;
 
 /**
  * The network between the nodes. It delays, loses, repeats and reorders messages, and it has
@@ -33,6 +34,7 @@ public final class Network {
   private final RandomSource random;
   private final Set<Link> cut = new HashSet<>();
   private final Set<NodeId> isolated = new HashSet<>();
+  private ToIntBiFunction<NodeId, NodeId> distanceMillis = (from, to) -> 0;
   private Conditions conditions = Conditions.GOOD;
   private long lastChangeMillis;
 
@@ -67,7 +69,7 @@ public final class Network {
     int millis =
         isLate ? random.between(1, conditions.lateMillis()) : random.between(1, USUAL_MILLIS);
     timeline.after(
-        millis,
+        millis + distanceMillis.applyAsInt(from, to),
         () -> {
           if (carries(from, to)) arrival.run();
         });
@@ -100,6 +102,11 @@ public final class Network {
 
   void connect(NodeId node) {
     isolated.remove(node);
+  }
+
+  /** Adds a time to each message between some nodes and all others. */
+  public void separate(Set<NodeId> some, int millis) {
+    distanceMillis = (from, to) -> some.contains(from) == some.contains(to) ? 0 : millis;
   }
 
   public boolean isWhole() {

@@ -3,9 +3,11 @@ package io.gramme.simulation;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.buckets.FilledReplicas;
+import io.gramme.cluster.liveness.Lateness;
 import io.gramme.core.index.Query;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.model.Bucket;
+import io.gramme.core.model.NodeId;
 import io.gramme.core.quorum.Quorum;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingVersion;
@@ -25,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -88,6 +91,7 @@ public final class PagedQuery {
     Bucket bucket = request.query().bucket();
     BucketCatalog catalog = machine.catalog();
     Reach reach = process.peers.reach();
+    Set<NodeId> late = process.requests.lateness().late(Lateness.Work.SCAN);
     return new QueryPlan(
         world.has(PlantedFault.QUERY_PASSES_FENCE)
             ? Ring.of(
@@ -98,7 +102,8 @@ public final class PagedQuery {
         catalog.of(bucket).orElseThrow(),
         machine.id,
         node -> {
-          if (reach.reachable().contains(node)) return Standing.REACHABLE;
+          if (reach.reachable().contains(node))
+            return Standing.REACHABLE.orLate(late.contains(node));
           return reach.suspected().contains(node) ? Standing.SUSPECTED : Standing.UNREACHABLE;
         },
         catalog.mayHaveNewReplicas(bucket, machine.wallMillis()),
@@ -111,6 +116,7 @@ public final class PagedQuery {
     private final IndexRound round;
     private final ActorRef<Reply> replies =
         process.replyTo(reply -> process.step(() -> onReply(reply)));
+    private final long timedNumber = Long.MIN_VALUE + world.timeline.events();
     private boolean isFinished;
 
     Page(TermEntry after) {
@@ -130,6 +136,7 @@ public final class PagedQuery {
     }
 
     private void onReply(Reply reply) {
+      process.requests.lateness().onResponse(reply.from(), timedNumber);
       if (reply instanceof VnodeProtocol.Refused it && it.why() == Reason.RING_CHANGED)
         listener.onFenced();
       apply(round.onReplies(List.of(reply), machine.wallMillis()));
@@ -145,6 +152,7 @@ public final class PagedQuery {
 
     @Override
     public void search(QueryEffect.Search search) {
+      process.requests.lateness().onSent(search.node(), Lateness.Work.SCAN, timedNumber);
       SearchPartitions message = search.message(replies);
       boolean isSlow = isHeld && !machine.ring().isSettled();
       process.send(

@@ -106,6 +106,15 @@ public enum PlantedFault {
   RETRY_FORGETS_PROPOSAL,
   /** A batch of changes takes its own proposal for an earlier revision. */
   BATCH_REAPPLIES_OWN_PROPOSAL,
+  /** A proposal without the entry of a coordinator counts as one that is not built on its own. */
+  WRITERS_WITHOUT_FLOOR,
+  /** A coordinator that finds its entry among the writers responds before a majority accepts. */
+  OWN_ENTRY_WITHOUT_VOTE,
+  /**
+   * No response takes any time by the clock of the judgment, and it keeps no penalty, so no node is
+   * late.
+   */
+  LATENESS_IGNORED,
   /** A coordinator takes the tombstone of an expired value for chosen. */
   EXPIRY_WITHOUT_VOTE,
   /** A replica reports a vote whose sync is under way. */

@@ -1,5 +1,6 @@
 package io.gramme.simulation;
 
+import io.gramme.cluster.liveness.Lateness;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -46,11 +48,16 @@ final class Requests implements ConsensusHost, RequestActors<Requests.Actor> {
   private final World world;
 
   private final ConsensusRequests consensus;
+  private final Lateness lateness;
+  private Set<NodeId> reachable;
 
   Requests(NodeProcess process) {
     this.process = process;
     this.world = process.world;
     this.transport = new Coordination(process);
+    this.reachable = Set.of(process.id());
+    this.lateness =
+        new Lateness(world.has(PlantedFault.LATENESS_IGNORED) ? () -> 0 : this::nanoTime);
     boolean areAllValuesLarge = world.random.chance(500);
     var identities =
         new WriteIdentities(
@@ -74,14 +81,14 @@ final class Requests implements ConsensusHost, RequestActors<Requests.Actor> {
                     : world.scenario.tombstoneGrace,
                 () -> false),
             new Coordinators.ChangeLimits(1_000, BYTES_LIMIT),
-            new RunningRequests.Clocks(this::wallMillis, this::nanos, identities),
+            new RunningRequests.Clocks(this::wallMillis, this::nanoTime, identities),
             this,
             transport,
+            lateness,
             process.node.stats());
     this.consensus = new ConsensusRequests(process.id(), limits(), this, process.node.stats());
   }
 
-  /** Few attempts end many rounds early, and a short queue overflows. */
   private ConsensusLimits limits() {
     ConsensusLimits usual = ConsensusLimits.DEFAULT;
     return new ConsensusLimits(
@@ -89,7 +96,7 @@ final class Requests implements ConsensusHost, RequestActors<Requests.Actor> {
         usual.request(),
         usual.grace(),
         world.scenario.attempts,
-        2,
+        world.scenario.waitingPerKey,
         usual.waiting(),
         usual.waitingBytes());
   }
@@ -105,7 +112,11 @@ final class Requests implements ConsensusHost, RequestActors<Requests.Actor> {
     consensus.submit(plan, timeout, Trace.NONE, forgets ? forgetting : callback);
   }
 
+  /** Simulated peers have no address that shows a new process, so each return counts as a start. */
   void onPeers() {
+    Set<NodeId> before = reachable;
+    reachable = process.peers.reachable();
+    for (NodeId peer : reachable) if (!before.contains(peer)) lateness.onStarted(peer);
     running.onPeersChanged(process.peers.reach(), transport);
   }
 
@@ -177,7 +188,13 @@ final class Requests implements ConsensusHost, RequestActors<Requests.Actor> {
   @Override
   public void stop(Actor actor) {}
 
-  private long nanos() {
+  @Override
+  public Lateness lateness() {
+    return lateness;
+  }
+
+  @Override
+  public long nanoTime() {
     return world.now() * 1_000_000;
   }
 
@@ -192,6 +209,7 @@ final class Requests implements ConsensusHost, RequestActors<Requests.Actor> {
     /** Clients have left a removed node. */
     private void on(RequestEvent event) {
       if (!process.machine.isRemoved()) runner.on(event);
+      if (world.has(PlantedFault.LATENESS_IGNORED)) lateness.retain(any -> false);
     }
 
     @Override
@@ -212,7 +230,7 @@ final class Requests implements ConsensusHost, RequestActors<Requests.Actor> {
 
     @Override
     public long nanoTime() {
-      return nanos();
+      return Requests.this.nanoTime();
     }
 
     @Override

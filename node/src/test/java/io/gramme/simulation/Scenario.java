@@ -63,6 +63,9 @@ public final class Scenario {
   /** Whether the ring may have one member fewer than N. */
   public boolean shrinksBelowN;
 
+  /** Whether the nodes choose their coordinators as during an upgrade. */
+  public boolean hasEarlierVersion;
+
   /** The network while faults happen, and during a {@link Fault#STORM}. */
   public Network.Conditions network = Network.Conditions.GOOD;
 
@@ -103,6 +106,9 @@ public final class Scenario {
   /** The attempts of a request for a consistent key. Few of them end many rounds early. */
   public int attempts;
 
+  /** The requests that may wait for a consistent key. A short queue overflows. */
+  public int waitingPerKey = 2;
+
   public Voters.Limits voters;
 
   private Scenario(long seed) {
@@ -136,6 +142,7 @@ public final class Scenario {
     fetchesRecords = seed % 2 == 0;
     keepsRemovedNodes = seed % 7 < 4;
     shrinksBelowN = seed % 5 == 0;
+    hasEarlierVersion = seed % 11 == 0;
     pageBytes = seed % 4 == 0 ? 300 : 1 << 18;
   }
 

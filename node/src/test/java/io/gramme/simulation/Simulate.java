@@ -3,6 +3,7 @@ package io.gramme.simulation;
 import io.gramme.simulation.consensus.ConsensusHistories;
 import io.gramme.simulation.expiry.ExpiryHistories;
 import io.gramme.simulation.feed.FeedHistories;
+import io.gramme.simulation.latency.LatencyHistories;
 import io.gramme.simulation.scale.ScaleCommand;
 import java.util.List;
 import org.slf4j.LoggerFactory;
@@ -22,6 +23,7 @@ final class Simulate {
              scripts/simulate feed [--from S] [--seeds count] [--fault NAME] [--stop] [--trace]
 
              scripts/simulate expiry [--from S] [--seeds count] [--fault NAME] [--stop] [--trace]
+             scripts/simulate latency [--from S] [--seeds count] [--fault NAME] [--stop] [--trace]
         --seed S       the history, or the first of several; default 1
         --ops K        how many requests the clients of values make; default 200
         --nodes n      3 to 9 nodes; by default the seed selects them
@@ -47,6 +49,9 @@ final class Simulate {
 
       "expiry" simulates only maps that expire, with the same options. Exits with 1 if a map loses a
       field too early, or shows one too long.
+
+      "latency" simulates five members, of which none, one, two or all are slow, with the same options.
+      Exits with 1 if one slow member delays requests of the others, or after a storm of copies or hints.
       """;
 
   private final List<String> arguments;
@@ -79,6 +84,7 @@ final class Simulate {
       return new ScaleCommand(number("--nodes", 100), number("--seed", 1)).run();
     if (arguments.contains("consensus")) return histories().runQuietly(new ConsensusHistories());
     if (arguments.contains("expiry")) return histories().runQuietly(new ExpiryHistories());
+    if (arguments.contains("latency")) return histories().runQuietly(new LatencyHistories());
     if (arguments.contains("feed")) return histories().runQuietly(new FeedHistories());
     return histories()
         .runInDetail(

@@ -1,5 +1,6 @@
 package io.gramme.api.keys;
 
+import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Siblings;
@@ -55,7 +56,7 @@ public record ConsistentChange<F>(
     /** The context for the next write. It requires this revision, also if the value has expired. */
     public Context context() {
       return written.siblings().isDeleted()
-          ? new Context(written.siblings().seen(), "")
+          ? new Context(Ballots.context(Ballots.revisionOf(written.siblings())), "")
           : written.context();
     }
   }

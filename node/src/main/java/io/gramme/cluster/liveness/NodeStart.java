@@ -23,7 +23,7 @@ public record NodeStart(NodeId id, long startCount) {
    * may have another version than the last one.
    */
   private static final List<Feature> FEATURE_ROLES =
-      List.of(Feature.WRITE_IDENTITIES, Feature.RING_IDENTITY);
+      List.of(Feature.WRITE_IDENTITIES, Feature.RING_IDENTITY, Feature.ANY_COORDINATOR);
 
   /** The cluster roles that identify this start, in each version. */
   List<String> roles() {

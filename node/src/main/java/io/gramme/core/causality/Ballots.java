@@ -1,6 +1,8 @@
 package io.gramme.core.causality;
 
 import io.gramme.core.model.Payload;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -8,11 +10,12 @@ import java.util.Optional;
  *
  * <pre>
  *   dot    BALLOT: ballot
- *   past   BALLOT: ballot − 1, REVISION: revision       without zeros
+ *   past   BALLOT: ballot − 1, REVISION: revision, FLOOR: floor, writers       without zeros
  * </pre>
  *
- * <p>Both writer ids are reserved. A proposal supersedes all lower ballots, so a merge keeps the
- * highest one, and digests differ by ballot.
+ * <p>The three named writer ids are reserved; the others are those of its {@link Writers}. A
+ * proposal supersedes all lower ballots, so a merge keeps the highest one, and digests differ by
+ * ballot.
  */
 public final class Ballots {
 
@@ -23,6 +26,7 @@ public final class Ballots {
   static final long BALLOT = -1;
 
   private static final long REVISION = -2;
+  private static final long FLOOR = -3;
 
   private Ballots() {}
 
@@ -40,9 +44,38 @@ public final class Ballots {
     return new Version(new Dot(BALLOT, ballot), time, past, payload);
   }
 
-  /** The proposal of a found version in a later ballot, with its revision, time and payload. */
+  /**
+   * The proposal of a found version in a later ballot. An ordinary value gets its first revision.
+   */
   public static Version withBallot(Version found, long ballot) {
-    return proposal(ballot, revisionOf(found), found.time(), found.payload());
+    long revision =
+        revisionOf(found) == 0 && !Siblings.of(found).isDeleted() ? ballot : revisionOf(found);
+    return withWriters(
+        proposal(ballot, revision, found.time(), found.payload()), writersOf(Siblings.of(found)));
+  }
+
+  /** A proposal with these writers in place of its own. */
+  public static Version withWriters(Version proposal, Writers writers) {
+    List<VersionVector.Entry> past = new ArrayList<>(writers.last().entries());
+    if (writers.floor() > 0 && !past.isEmpty())
+      past.add(new VersionVector.Entry(FLOOR, writers.floor(), HybridTime.ZERO));
+    for (VersionVector.Entry entry : proposal.past().entries())
+      if (entry.writerId() == REVISION || entry.writerId() == BALLOT) past.add(entry);
+    return new Version(
+        proposal.dot(), proposal.time(), new VersionVector(past), proposal.payload());
+  }
+
+  /**
+   * The writers of the proposal among siblings. Without any, as from version 0.4.0, its revision is
+   * the floor.
+   */
+  public static Writers writersOf(Siblings siblings) {
+    if (ballotOf(siblings) == 0) return Writers.NONE;
+    VersionVector past = last(siblings).past();
+    List<VersionVector.Entry> entries = new ArrayList<>(past.entries());
+    entries.removeIf(it -> isReserved(it.writerId()));
+    return new Writers(
+        new VersionVector(entries), past.counterOf(entries.isEmpty() ? REVISION : FLOOR));
   }
 
   /** The ballot of a proposal; 0 for an ordinary version. */
@@ -96,7 +129,7 @@ public final class Ballots {
   }
 
   static boolean isReserved(long writerId) {
-    return writerId == BALLOT || writerId == REVISION;
+    return writerId == BALLOT || writerId == REVISION || writerId == FLOOR;
   }
 
   private static Version last(Siblings siblings) {

@@ -47,6 +47,9 @@ public enum Feature {
 
   /** It stores an ordinary ring version, so the format stays. */
   ARBITER("arbiter", 1, "one member that decides between concurrent commits"),
+  /** Earlier versions store and drop the writers of a proposal, so the format stays. */
+  ANY_COORDINATOR("any_coordinator", 1, "requests that pass over late members"),
+
   /** Nodes do not name it. It follows from the reap mark in their answers to probes. */
   REAP_MARKS("reap_marks", 1, "marks that reveal outdated disks"),
   /** The only feature that depends on the settings of a node: it needs a certificate. */

@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param waitingFor the event after which a node without a ring joins one; empty if there is none
  * @param isReadingRing whether it is still unknown if the node has a ring
  * @param unreachable the ids of the peers that it does not reach
+ * @param late the members that keep responding late to it, by their ids: "write" if only their
+ *     writes do, and otherwise "read"
  * @param rejected the running processes that it has rejected for their id
  * @param disk empty until the member has read its free space
  * @param partitionBytes the sizes of its moving partitions, by their numbers
@@ -32,6 +34,7 @@ public record MemberReport(
     String waitingFor,
     boolean isReadingRing,
     List<String> unreachable,
+    @JsonInclude(Include.NON_EMPTY) Map<String, String> late,
     @JsonInclude(Include.NON_EMPTY) List<RejectedProcess> rejected,
     @JsonInclude(Include.NON_EMPTY) List<FailingKey> failingKeys,
     MemberFigures figures,
@@ -64,6 +67,7 @@ public record MemberReport(
           "",
           false,
           List.of(),
+          Map.of(),
           List.of(),
           List.of(),
           MemberFigures.NONE,
@@ -90,6 +94,7 @@ public record MemberReport(
 
   public MemberReport {
     unreachable = List.copyOf(unreachable);
+    late = Map.copyOf(late);
     rejected = List.copyOf(rejected);
     failingKeys = List.copyOf(failingKeys);
     partitionBytes = Map.copyOf(partitionBytes);
@@ -104,6 +109,7 @@ public record MemberReport(
         waitingFor,
         isReadingRing,
         unreachable,
+        late,
         rejected,
         failingKeys,
         figures,

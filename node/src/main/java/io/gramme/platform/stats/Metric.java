@@ -13,6 +13,8 @@ public enum Metric {
   WRITES_REFUSED(Kind.COUNTED, "Rejected writes."),
   REQUESTS_OVERLOADED(Kind.COUNTED, "Requests rejected because too many were in flight."),
   WRITES_FORWARDED(Kind.COUNTED, "Writes forwarded to another coordinator."),
+  REQUESTS_HEDGED(Kind.COUNTED, "Requests that asked a second node before the replica timeout."),
+  MEMBER_LATE(Kind.GAUGE, "member", "1 for a member that keeps responding late to this node."),
   CONSENSUS_ROUNDS(Kind.TOTAL, "outcome", "Requests of this node's clients for consistent keys."),
   CONSENSUS_RETRIES(Kind.COUNTED, "Further attempts of the consensus rounds on this node."),
   FEED_PAGES(Kind.COUNTED, "Pages of change feeds with at least one change."),

@@ -36,7 +36,7 @@ public record ChangeBatch(
   private static final long BYTES_BESIDE_DATA = 384 << 10;
 
   private static final Refusal FAILED =
-      new Refusal.NotReady("the first primary cannot run this change, see its log");
+      new Refusal.NotReady("the coordinator cannot run this change, see its log");
   private static final Refusal TOO_MUCH_WORK =
       new Refusal.Overloaded("too many changes of this large value wait");
 

@@ -19,7 +19,7 @@ public sealed interface ConsensusEffect {
 
     void startTimer(Duration delay);
 
-    void retry(Duration maxPause);
+    void retry(Retry retry);
 
     void awaitTurn();
 
@@ -64,10 +64,12 @@ public sealed interface ConsensusEffect {
   }
 
   /** Begins the next attempt after a random pause, which separates two rounds in a duel. */
-  record Retry(Duration maxPause) implements ConsensusEffect {
+  record Retry(Duration maxPause, boolean hasLostDuel) implements ConsensusEffect {
+    static final Retry AT_ONCE = new Retry(Duration.ZERO, false);
+
     @Override
     public void performOn(Shell shell) {
-      shell.retry(maxPause);
+      shell.retry(this);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.gramme.request.consensus;
 
+import io.gramme.cluster.liveness.Lateness;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
@@ -22,6 +23,9 @@ public interface ConsensusHost {
   /** Whether the current start of a peer has reported a feature. */
   boolean supports(NodeId peer, Feature feature);
 
+  /** The judgment that all requests of the node share. */
+  Lateness lateness();
+
   /** The functions of changes. */
   ChangeKinds changeKinds();
 
@@ -33,6 +37,9 @@ public interface ConsensusHost {
 
   /** The clock for the expiry of values, in milliseconds since 1970. */
   long wallMillis();
+
+  /** The clock of the requests, as {@link System#nanoTime}. */
+  long nanoTime();
 
   /** 64 random bits. */
   long random();

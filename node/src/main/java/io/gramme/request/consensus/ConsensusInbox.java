@@ -1,9 +1,6 @@
 package io.gramme.request.consensus;
 
 import io.gramme.request.consensus.ConsensusProtocol.Message;
-import java.util.concurrent.TimeUnit;
-import org.apache.pekko.Done;
-import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -16,9 +13,6 @@ public final class ConsensusInbox extends AbstractBehavior<Message> {
   /** The name under which peers find the actor. */
   public static final String PATH = "consensus";
 
-  /** The time for which a node that stops waits for forwarded requests. */
-  private static final long STOP_SECONDS = 2;
-
   private final ConsensusRequests requests;
 
   public static Behavior<Message> create(ConsensusRequests requests) {
@@ -28,16 +22,6 @@ public final class ConsensusInbox extends AbstractBehavior<Message> {
   private ConsensusInbox(ActorContext<Message> context, ConsensusRequests requests) {
     super(context);
     this.requests = requests;
-    CoordinatedShutdown.get(context.getSystem())
-        .addTask(
-            CoordinatedShutdown.PhaseServiceRequestsDone(),
-            "forwarded-requests",
-            () ->
-                requests
-                    .stop()
-                    .toCompletableFuture()
-                    .thenApply(ended -> Done.getInstance())
-                    .completeOnTimeout(Done.getInstance(), STOP_SECONDS, TimeUnit.SECONDS));
   }
 
   @Override

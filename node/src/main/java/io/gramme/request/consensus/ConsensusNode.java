@@ -8,15 +8,18 @@ import java.util.concurrent.ConcurrentMap;
 /**
  * What the coordinators of consistent keys on one node share. Thread-safe.
  *
+ * @param writerId 64 random bits that name this start among the writers of a key
  * @param mailboxes the hosts of the coordinators that have an address, by its id
  */
 record ConsensusNode(
     NodeId self,
+    long writerId,
     ConsensusLimits limits,
     ConsensusHost host,
     NodeStats stats,
     KeyQueues queues,
     KnownBallots ballots,
+    ContendedKeys contended,
     ConcurrentMap<Long, RequestHost> mailboxes) {
 
   /** A new address, at which messages reach a request until it is removed from the mailboxes. */

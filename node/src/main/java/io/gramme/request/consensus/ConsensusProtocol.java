@@ -1,5 +1,6 @@
 package io.gramme.request.consensus;
 
+import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.platform.wire.WireMessage;
 
@@ -27,12 +28,12 @@ public interface ConsensusProtocol {
   record Address(NodeId node, long id) {}
 
   /** A message between two coordinators. */
-  sealed interface Message extends WireMessage {
-    Address from();
-  }
+  sealed interface Message extends WireMessage {}
 
   /** A message to a coordinator that exists. */
   sealed interface Addressed extends Message {
+    Address from();
+
     /** The id of its address. */
     long to();
   }
@@ -53,6 +54,17 @@ public interface ConsensusProtocol {
   /** The request has ended, or another coordinator runs it. */
   record Withdrawn(Address from, long to) implements Addressed {}
 
-  /** The outcome of a forwarded request. */
-  record Decided(Address from, long to, Decision decision) implements Addressed {}
+  /**
+   * A round of a node keeps losing duels. The recipient begins no round for the key for a moment:
+   * each would have a higher ballot, so that the loser could never learn its outcome.
+   */
+  record GiveWay(NodeId node, Key key) implements Message {}
+
+  /**
+   * The outcome of a forwarded request.
+   *
+   * @param isContended whether other origins use the key too, so that forwarding should continue
+   */
+  record Decided(Address from, long to, Decision decision, boolean isContended)
+      implements Addressed {}
 }

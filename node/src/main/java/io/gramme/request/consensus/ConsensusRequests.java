@@ -12,10 +12,7 @@ import io.gramme.request.coordination.Trace;
 import io.gramme.request.coordination.running.Coordinators;
 import io.gramme.request.coordination.running.RequestHost;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
@@ -25,12 +22,10 @@ import java.util.function.Consumer;
  */
 public final class ConsensusRequests {
 
-  private static final Refusal STOPPING = new Refusal.NotReady("the node stops");
   private static final Refusal DISPUTED = new Refusal.NotReady(NodeTime.DISPUTED);
 
   private final ConsensusNode node;
-  private final AtomicInteger forwarded = new AtomicInteger();
-  private final CompletableFuture<Void> drained = new CompletableFuture<>();
+
   private volatile boolean isStopping;
 
   public ConsensusRequests(
@@ -38,11 +33,13 @@ public final class ConsensusRequests {
     node =
         new ConsensusNode(
             self,
+            host.random(),
             limits,
             host,
             stats,
             new KeyQueues(limits),
             new KnownBallots(),
+            new ContendedKeys(self),
             new ConcurrentHashMap<>());
   }
 
@@ -77,23 +74,20 @@ public final class ConsensusRequests {
   public void onMessage(ConsensusProtocol.Message message) {
     if (message instanceof Forward forward) onForward(forward);
     if (message instanceof Addressed addressed) deliver(addressed);
+    if (message instanceof ConsensusProtocol.GiveWay it)
+      node.contended()
+          .onRival(it.key(), new ContendedKeys.Rival(it.node(), node.host().nanoTime()));
   }
 
-  /**
-   * Rejects further forwarded requests, so that their origins ask the next primary. The stage
-   * completes when the others have ended: their outcome would be unknown to their clients.
-   */
-  public CompletionStage<Void> stop() {
+  /** Rejects further forwarded requests, so that their origins ask the next primary. */
+  public void stop() {
     isStopping = true;
-    if (forwarded.get() == 0) drained.complete(null);
-    return drained;
   }
 
   private void onForward(Forward forward) {
-    forwarded.incrementAndGet();
     ConsensusPlan plan = forward.plan();
     if (isStopping) {
-      reject(forward, STOPPING);
+      reject(forward, Refusal.STOPPING);
     } else if (isTimeDisputed()) {
       reject(forward, DISPUTED);
     } else if (node.host().replicas(plan.partition(), plan.replicas()).isEmpty()) {
@@ -105,8 +99,7 @@ public final class ConsensusRequests {
                   limited(Duration.ofMillis(forward.timeoutMillis())),
                   plan.operation().bytes(),
                   Trace.NONE,
-                  (host, request) ->
-                      new ForwardedCoordinator(node, host, request, forward, this::onForwardEnded),
+                  (host, request) -> new ForwardedCoordinator(node, host, request, forward),
                   why -> reject(forward, why)));
     }
   }
@@ -122,18 +115,14 @@ public final class ConsensusRequests {
     node.host()
         .send(
             origin.node(),
-            new ConsensusProtocol.Decided(unused, origin.id(), new Decision.Refused(why)));
-    onForwardEnded();
-  }
-
-  private void onForwardEnded() {
-    if (forwarded.decrementAndGet() == 0 && isStopping) drained.complete(null);
+            new ConsensusProtocol.Decided(unused, origin.id(), new Decision.Refused(why), false));
   }
 
   /** A primary that continues after a pause must learn at once which requests have ended. */
   private void deliver(Addressed message) {
     RequestHost request = node.mailboxes().get(message.to());
     Address from = message.from();
+    node.host().lateness().onResponse(from.node(), message.to());
     if (request != null) {
       request.enqueue(new ConsensusCoordinator.MessageReceived(message));
     } else if (message instanceof ConsensusProtocol.Confirm) {

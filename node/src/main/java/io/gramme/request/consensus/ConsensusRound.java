@@ -41,6 +41,7 @@ public sealed interface ConsensusRound
    *
    * @param replicas the replica set of the node's current ring
    * @param ballot above those of all earlier attempts; 0 for a read that promises nothing
+   * @param writerId that of this start of the node, see {@link io.gramme.core.causality.Writers}
    * @param operation the request, with an expiry time in place of a lifetime
    * @param time time for a new version
    * @param batch for a change, the same changes in each attempt
@@ -49,14 +50,15 @@ public sealed interface ConsensusRound
       ReplicaSet replicas,
       Reach reach,
       long ballot,
+      long writerId,
       KeyOperation operation,
       HybridTime time,
       ChangeBatch batch) {
 
-    /** The attempt of a read or a write. */
+    /** The attempt of a read or a write by the only coordinator. */
     public Attempt(
         ReplicaSet replicas, Reach reach, long ballot, KeyOperation operation, HybridTime time) {
-      this(replicas, reach, ballot, operation, time, ChangeBatch.NONE);
+      this(replicas, reach, ballot, 0, operation, time, ChangeBatch.NONE);
     }
   }
 
@@ -111,7 +113,9 @@ public sealed interface ConsensusRound
       Refusal why = new Refusal.NoMajority(votes.obstacles());
       boolean isWorthRetry = progress.hasProposed() || votes.isWorthRetry();
       if (!isWorthRetry || !progress.canRetry(now.nanos())) return Finished.refused(progress, why);
-      return Step.to(new Idle(progress), new Retry(maxPause(progress, now)));
+      boolean hasLostDuel =
+          votes.has(Vote.Denied.OUTBID) && (progress.hasProposed() || progress.attempts() > 1);
+      return Step.to(new Idle(progress), new Retry(maxPause(progress, now), hasLostDuel));
     }
 
     /** The first rejection is seldom a duel: after a start, a replica has a higher floor. */
@@ -158,7 +162,7 @@ public sealed interface ConsensusRound
       if (phase.hasEnded(now.nanos())) return onTimeout(now);
       Phase next = phase.with(from, vote);
       if (next.votes().isGranted()) return Finished.with(decision);
-      if (!next.votes().canBeGranted()) return Idle.failed(progress, next.votes(), now);
+      if (next.votes().hasFailed()) return Idle.failed(progress, next.votes(), now);
       if (!next.votes().isOutdated() || next.isInGrace())
         return Step.to(new Accepting(progress, next, decision));
       return Step.to(

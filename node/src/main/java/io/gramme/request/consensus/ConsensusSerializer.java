@@ -50,6 +50,11 @@ public final class ConsensusSerializer extends BinarySerializer {
             },
             in -> new Forward(readAddress(in), readPlan(in), in.readVarLong())),
         format(
+            "g",
+            ConsensusProtocol.GiveWay.class,
+            (it, out) -> out.writeNode(it.node()).writeKey(it.key()),
+            in -> new ConsensusProtocol.GiveWay(in.readNode(), in.readKey())),
+        format(
             "q",
             Confirm.class,
             ConsensusSerializer::writeAddresses,
@@ -70,8 +75,14 @@ public final class ConsensusSerializer extends BinarySerializer {
             (it, out) -> {
               writeAddresses(it, out);
               DECISIONS.write(it.decision(), out.writeByte(DECISIONS.tagOf(it.decision())));
+              if (it.isContended()) out.writeBoolean(true);
             },
-            in -> new Decided(readAddress(in), in.readLong(), DECISIONS.read(in.readByte(), in))));
+            in ->
+                new Decided(
+                    readAddress(in),
+                    in.readLong(),
+                    DECISIONS.read(in.readByte(), in),
+                    !in.isAtEnd() && in.readBoolean())));
   }
 
   private static List<Format<Integer, ? extends KeyOperation>> operations() {

@@ -4,6 +4,7 @@ import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
+import io.gramme.core.causality.Writers;
 import io.gramme.core.model.Value;
 import io.gramme.request.consensus.Vote.Promised;
 import java.util.Optional;
@@ -79,5 +80,9 @@ record Finding(Siblings siblings, boolean isChosen, long missingBytes) {
   /** The revision of the version, also of a tombstone; 0 if it has none. */
   long revision() {
     return Ballots.revisionOf(siblings);
+  }
+
+  Writers writers() {
+    return Ballots.writersOf(siblings);
   }
 }

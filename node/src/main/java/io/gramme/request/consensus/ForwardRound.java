@@ -8,9 +8,9 @@ import io.gramme.request.coordination.Refusal;
 import java.util.List;
 
 /**
- * Finds the one coordinator that runs a request with a ballot: the first primary that responds, or
- * else the origin itself. All nodes ask in the same order, so the requests for a key meet in one
- * queue.
+ * Finds the one coordinator that runs a request for a contended key: the first prompt primary that
+ * responds, or else the origin itself. All nodes ask in the same order, so the requests for a key
+ * meet in one queue.
  *
  * <pre>
  *   Asking ──a primary asks for confirmation──► Awaiting ──outcome, or timeout──► Finished
@@ -29,8 +29,8 @@ sealed interface ForwardRound {
       List<NodeId> primaries, NodeId self, Reach reach, boolean isRead) {
     List<NodeId> candidates =
         primaries.stream()
+            .filter(reach::isPrompt)
             .takeWhile(primary -> !primary.equals(self))
-            .filter(reach.reachable()::contains)
             .toList();
     return Asking.first(candidates, isRead);
   }

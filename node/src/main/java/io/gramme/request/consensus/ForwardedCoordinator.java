@@ -13,25 +13,18 @@ final class ForwardedCoordinator implements ConsensusCoordinator {
   private final ConsensusNode node;
   private final RequestScope request;
   private final Forward forward;
-  private final Runnable onEnded;
+
   private final Address address;
   private final RoundRunner runner;
 
   private boolean isAnswered;
 
-  /**
-   * @param onEnded runs once, when the request has ended
-   */
   ForwardedCoordinator(
-      ConsensusNode node,
-      RequestHost host,
-      RequestScope request,
-      Forward forward,
-      Runnable onEnded) {
+      ConsensusNode node, RequestHost host, RequestScope request, Forward forward) {
     this.node = node;
     this.request = request;
     this.forward = forward;
-    this.onEnded = onEnded;
+
     address = node.register(host);
     runner = new RoundRunner(node, host, request, forward.plan(), false, () -> {}, this::reply);
   }
@@ -43,7 +36,6 @@ final class ForwardedCoordinator implements ConsensusCoordinator {
         () -> {
           runner.leaveQueue();
           node.mailboxes().remove(address.id());
-          onEnded.run();
         });
     Address origin = forward.from();
     node.host().send(origin.node(), new ConsensusProtocol.Confirm(address, origin.id()));
@@ -104,6 +96,11 @@ final class ForwardedCoordinator implements ConsensusCoordinator {
     boolean isRefused = decision instanceof Decision.Refused it && it.why().cause().isPresent();
     request.answered(plan.isRead() ? "read" : "write", plan.key().bucket().type(), isRefused);
     Address origin = forward.from();
-    node.host().send(origin.node(), new ConsensusProtocol.Decided(address, origin.id(), decision));
+    boolean isContended =
+        node.contended().onRequest(plan.key(), origin.node(), node.host().nanoTime());
+    node.host()
+        .send(
+            origin.node(),
+            new ConsensusProtocol.Decided(address, origin.id(), decision, isContended));
   }
 }

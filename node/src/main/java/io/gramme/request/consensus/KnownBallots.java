@@ -15,6 +15,12 @@ final class KnownBallots {
   /** Each jump to the time costs the replicas a sync of their ceiling, so ballots may lag. */
   private static final long MAX_LAG_MICROS = TimeUnit.MINUTES.toMicros(1);
 
+  /**
+   * Within that minute, ballots grow at this fraction of the time, which one ceiling covers. A node
+   * without a replica thus exceeds the earlier ballots of other nodes, although it has seen none.
+   */
+  private static final int SLOWDOWN = 64;
+
   /** The year 2112. A wrong clock leaves room for revisions that fit a JavaScript number. */
   private static final long MAX_MICROS = 1L << 52;
 
@@ -28,16 +34,17 @@ final class KnownBallots {
    */
   long next(int partition, long promised, long nowMillis) {
     long micros = Math.min(TimeUnit.MILLISECONDS.toMicros(nowMillis), MAX_MICROS);
+    long sinceJump = micros % MAX_LAG_MICROS;
+    long lagging = micros - sinceJump + sinceJump / SLOWDOWN;
     return highest.merge(
         partition,
         Math.max(promised + 1, micros),
-        (known, first) -> {
-          long following = Math.max(known, promised) + 1;
-          return following < micros - MAX_LAG_MICROS ? micros : following;
-        });
+        (known, first) -> Math.max(Math.max(known, promised) + 1, lagging));
   }
 
+  /** It has no effect before the first ballot, which follows the time. */
   void observe(int partition, long ballot) {
-    highest.merge(partition, ballot, Math::max);
+    if (ballot > highest.getOrDefault(partition, Long.MAX_VALUE))
+      highest.merge(partition, ballot, Math::max);
   }
 }

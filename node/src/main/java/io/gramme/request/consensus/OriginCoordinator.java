@@ -1,34 +1,32 @@
 package io.gramme.request.consensus;
 
+import io.gramme.cluster.liveness.Lateness;
+import io.gramme.cluster.liveness.Lateness.Work;
 import io.gramme.core.machine.Step;
 import io.gramme.core.model.NodeId;
 import io.gramme.platform.stats.Metric;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.request.consensus.ConsensusProtocol.Address;
+import io.gramme.request.coordination.Reach;
 import io.gramme.request.coordination.ReplicaSet;
 import io.gramme.request.coordination.running.RequestEvent;
 import io.gramme.request.coordination.running.RequestHost;
 import io.gramme.request.coordination.running.RequestScope;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The coordinator of a request on the node that has received it from the client. A read begins
- * here. Whatever needs a ballot goes through a {@link ForwardRound} first.
+ * The coordinator of a request on the node that has received it from the client. The round runs
+ * here, so it waits for no particular node. Only a request that needs a ballot for a contended key
+ * goes through a {@link ForwardRound}.
  */
 final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shell {
 
   /** A primary gets this share of the remaining time, so that its refusal still arrives. */
   private static final double FORWARDED_SHARE = 0.9;
-
-  /**
-   * The replica timeouts for which a change waits for a silent primary. A second coordinator duels
-   * with the first, and can leave the outcomes of a whole batch unknown.
-   */
-  private static final int TIMEOUTS_OF_CHANGE = 3;
 
   private final ConsensusNode node;
   private final RequestHost host;
@@ -45,6 +43,9 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
 
   private boolean isAnswered;
 
+  /** Whether the request is in the queue of this node only because its key was not contended. */
+  private boolean mayForward;
+
   /**
    * @param callback receives the outcome once
    */
@@ -59,7 +60,7 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
     this.request = request;
     this.plan = plan;
     this.callback = callback;
-    runner = new RoundRunner(node, host, request, plan, true, this::beginForwarding, this::reply);
+    runner = new RoundRunner(node, host, request, plan, true, this::chooseCoordinator, this::reply);
     explanation = new ConsensusExplanation(request.trace(), node.self(), plan);
   }
 
@@ -71,16 +72,31 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
           address.ifPresent(it -> node.mailboxes().remove(it.id()));
         });
     if (plan.isRead()) runner.read();
-    else beginForwarding();
+    else chooseCoordinator();
   }
 
-  private void beginForwarding() {
+  /** A round of an earlier version drops the writers, so a duel with it leaves outcomes unknown. */
+  private void chooseCoordinator() {
+    if (request.hasEarlierVersion()) beginForwarding(request.reach().withLate(Set.of()));
+    else if (isContended()) beginForwarding(request.reach());
+    else {
+      mayForward = true;
+      runner.enterQueue();
+    }
+  }
+
+  private boolean isContended() {
+    return node.contended().onRequest(plan.key(), node.self(), host.nanoTime());
+  }
+
+  private void beginForwarding(Reach reach) {
+    mayForward = false;
     List<NodeId> primaries =
         node.host()
             .replicas(plan.partition(), plan.replicas())
             .map(ReplicaSet::primaries)
             .orElse(List.of());
-    apply(ForwardRound.begin(primaries, node.self(), request.reach(), plan.isRead()));
+    apply(ForwardRound.begin(primaries, node.self(), reach, plan.isRead()));
   }
 
   @Override
@@ -91,7 +107,8 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
 
   @Override
   public void onTurn() {
-    runner.onTurn();
+    if (mayForward && isContended() && runner.giveUpTurn()) beginForwarding(request.reach());
+    else runner.onTurn();
   }
 
   @Override
@@ -101,8 +118,9 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
     request.awaited(from.node());
     request.acknowledged(from.node(), request.numberOf(0));
     if (message instanceof ConsensusProtocol.Confirm) apply(forwarding.onConfirm(from));
-    if (message instanceof ConsensusProtocol.Decided it)
-      apply(forwarding.onDecided(from, it.decision()));
+    if (!(message instanceof ConsensusProtocol.Decided it)) return;
+    if (it.isContended()) node.contended().onContention(plan.key(), host.nanoTime());
+    apply(forwarding.onDecided(from, it.decision()));
   }
 
   @Override
@@ -121,6 +139,12 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
   @Override
   public void onTimeoutPassed() {
     runner.onTimeout();
+  }
+
+  @Override
+  public void onOverdue() {
+    if (request.takeHedge()) onDeadlinePassed();
+    else waitAtMost(request.replicaTimeout());
   }
 
   /** The wait for a primary has ended. */
@@ -162,7 +186,7 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
     if (!plan.isRead()) node.stats().count(Metric.WRITES_FORWARDED);
     explanation.forwarded(to);
     request.awaited(to);
-    waitAtMost(timeToConfirm());
+    awaitConfirm(to);
     long timeoutMillis = (long) (runner.timeLeft().toMillis() * FORWARDED_SHARE);
     node.host().send(to, new ConsensusProtocol.Forward(address.get(), plan, timeoutMillis));
   }
@@ -184,13 +208,17 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
     waitAtMost(request.replicaTimeout());
   }
 
-  private Duration timeToConfirm() {
-    Duration usual = request.replicaTimeout();
-    if (!(plan.operation() instanceof KeyOperation.Change)) return usual;
-    Duration longer =
-        Collections.min(
-            List.of(usual.multipliedBy(TIMEOUTS_OF_CHANGE), runner.timeLeft().dividedBy(2)));
-    return Collections.max(List.of(usual, longer));
+  /** A primary asks for the confirmation at once, so it needs no more time than for a read. */
+  private void awaitConfirm(NodeId primary) {
+    Lateness lateness = node.host().lateness();
+    lateness.onSent(primary, Work.READ, address.orElseThrow().id());
+    Duration overdue = lateness.overdueAfter(Work.READ, List.of(primary));
+    boolean canHedge =
+        !request.hasEarlierVersion()
+            && overdue.compareTo(request.replicaTimeout()) < 0
+            && overdue.compareTo(runner.timeLeft()) < 0;
+    if (canHedge) host.startTimer(TIMER, new RequestEvent.Overdue(), overdue);
+    else waitAtMost(request.replicaTimeout());
   }
 
   private void waitAtMost(Duration time) {

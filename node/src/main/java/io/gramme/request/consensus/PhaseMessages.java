@@ -1,9 +1,11 @@
 package io.gramme.request.consensus;
 
+import io.gramme.cluster.liveness.Lateness.Work;
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import io.gramme.replica.vnode.protocol.VoteProtocol;
+import io.gramme.request.coordination.Reach;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.running.RequestEvent;
 import io.gramme.request.coordination.running.RequestHost;
@@ -55,16 +57,16 @@ final class PhaseMessages {
       return Optional.of(request.bytesLimitReached());
     boolean needsValue = !(plan.operation() instanceof KeyOperation.Write);
     boolean hasSource = wantedBytes == 0 && needsValue && reserve(request.maxValueBytes(), true);
-    NodeId source = prepare.to().contains(self) ? self : prepare.to().get(0);
+    Reach reach = request.reach();
+    NodeId source = reach.sourceAmong(prepare.to(), self).orElse(prepare.to().get(0));
     silent.clear();
     for (NodeId to : prepare.to()) {
-      if (prepare.ballot() > 0 && request.reach().reachable().contains(to)) silent.add(to);
+      if (prepare.ballot() > 0 && reach.contains(to)) silent.add(to);
       long omitAboveBytes =
           hasSource && to.equals(source)
               ? request.maxValueBytes()
               : Math.max(wantedBytes, RequestScope.LARGE_BYTES);
-      request.send(
-          to,
+      var command =
           new VoteProtocol.Prepare(
               request.numberOf(phase),
               plan.partition(),
@@ -73,7 +75,10 @@ final class PhaseMessages {
               prepare.ballot(),
               omitAboveBytes,
               request.deadlineMillis(),
-              request.replies()));
+              request.replies());
+      // A promise can wait for the disk, and mostly does not.
+      if (prepare.ballot() > 0) request.send(to, command);
+      else request.sendTimed(to, Work.READ, command);
     }
     return Optional.empty();
   }
@@ -89,8 +94,9 @@ final class PhaseMessages {
             new RequestEvent.Replied(new VnodeProtocol.Refused(number, to, Reason.OVERLOADED)));
         continue;
       }
-      request.send(
+      request.sendTimed(
           to,
+          Work.WRITE,
           new VoteProtocol.Accept(
               number,
               plan.partition(),

@@ -3,6 +3,7 @@ package io.gramme.request.consensus;
 import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
+import io.gramme.core.causality.Writers;
 import io.gramme.core.machine.Step;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Payload;
@@ -64,7 +65,7 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
   private Step<ConsensusRound, ConsensusEffect> evaluate(Now now) {
     Votes votes = phase.votes();
     if (votes.isGranted()) return decide(now, true);
-    if (!votes.canBeGranted()) return Idle.failed(progress, votes, now);
+    if (votes.hasFailed()) return Idle.failed(progress, votes, now);
     return votes.isOutdated() ? grace(now) : Step.to(this);
   }
 
@@ -76,11 +77,18 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
   private Step<ConsensusRound, ConsensusEffect> decide(Now now, boolean mayWait) {
     if (progress.hasEnded(now.nanos())) return onRefusal(EXHAUSTED);
     Finding found = Finding.of(phase.votes()).asOf(now.millis());
-    Optional<Decision> own = progress.outcomeOf(found.revision());
-    if (own.isPresent()) return keep(found, own.get(), now, mayWait);
-    // A later revision may be built on the request's own.
-    if (progress.hasProposed() && found.revision() > progress.proposed().get(0).revision())
-      return Finished.with(Decision.UNKNOWN);
+    if (progress.hasProposed()) {
+      Writers writers = found.writers();
+      Optional<Decision> own =
+          progress
+              .outcomeOf(found.revision())
+              .or(() -> progress.outcomeOf(writers.revisionOf(attempt.writerId())));
+      if (own.isPresent())
+        return found.isChosen() ? Finished.with(own.get()) : keep(found, own.get(), now, mayWait);
+      // The value may be built on the request's own, although it has no entry of it.
+      if (writers.floor() >= progress.proposed().get(0).revision())
+        return Finished.with(Decision.UNKNOWN);
+    }
     if (attempt.operation() instanceof KeyOperation.Read)
       return keep(found, new Decision.Chosen(found.siblings()), now, mayWait);
     long revision = found.hasValue() ? revisionOf(found) : Condition.NO_VALUE;
@@ -104,7 +112,7 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
     if (found.missingBytes() > 0)
       return mayWait && phase.votes().has(Vote.Awaited.REACHABLE)
           ? grace(now)
-          : again(found, new Retry(Duration.ZERO), now);
+          : again(found, Retry.AT_ONCE, now);
     if (found.hasValue() && found.value().isEmpty())
       return keep(found, new Decision.Refused(new Refusal.WrongDataType()), now, mayWait);
     ChangeBatch.Applied applied = attempt.batch().applyTo(found.value());
@@ -128,7 +136,9 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
   /** The request's own version, with the ballot as its revision. */
   private Version successorOf(Finding found, Payload payload) {
     var time = attempt.time().atLeastAfter(found.siblings().latestTime());
-    return Ballots.proposal(attempt.ballot(), attempt.ballot(), time, payload);
+    return Ballots.withWriters(
+        Ballots.proposal(attempt.ballot(), attempt.ballot(), time, payload),
+        found.writers().after(attempt.writerId(), attempt.ballot(), time));
   }
 
   private Step<ConsensusRound, ConsensusEffect> replace(
@@ -151,14 +161,14 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
     boolean lacksBallot = attempt.ballot() == 0 && !isFinal;
     if (!lacksValue && !lacksBallot) {
       Version proposal = proposalOf(found);
-      boolean isReturned = decision instanceof Decision.Chosen;
+      boolean isReturned = attempt.operation() instanceof KeyOperation.Read;
       return accept(
           progress,
           proposal,
           isReturned ? new Decision.Chosen(Siblings.of(proposal)) : decision,
           now);
     }
-    return again(found, lacksBallot ? new AwaitTurn() : new Retry(Duration.ZERO), now);
+    return again(found, lacksBallot ? new AwaitTurn() : Retry.AT_ONCE, now);
   }
 
   /** Ends an attempt that lacks the value or a ballot. */
@@ -172,8 +182,7 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
   private Version proposalOf(Finding found) {
     if (found.siblings().isEmpty())
       return Ballots.proposal(attempt.ballot(), 0, attempt.time(), new Tombstone());
-    Version version = found.siblings().versions().get(0);
-    return Ballots.proposal(attempt.ballot(), revisionOf(found), version.time(), version.payload());
+    return Ballots.withBallot(found.siblings().versions().get(0), attempt.ballot());
   }
 
   /** A value from an ordinary type gets its first revision from this attempt. */

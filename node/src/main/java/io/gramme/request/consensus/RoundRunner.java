@@ -1,5 +1,7 @@
 package io.gramme.request.consensus;
 
+import io.gramme.cluster.liveness.Lateness.Work;
+import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.machine.Step;
 import io.gramme.core.model.NodeId;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -32,10 +35,14 @@ final class RoundRunner implements ConsensusEffect.Shell {
   /** The refusal of a node without a ring. */
   static final Refusal NOT_SERVING = new Refusal.NotReady("the node does not serve requests");
 
+  /** The ballots that a rival may use until the next {@code Prepare} of the loser arrives. */
+  private static final long LEAD_IN_DUEL = 256;
+
   /** What the runner waits for, besides the responses to a phase. */
   private enum Wait {
     NOTHING,
     TURN,
+    RIVAL,
     PAUSE,
     CONFIRMATION
   }
@@ -54,6 +61,7 @@ final class RoundRunner implements ConsensusEffect.Shell {
   private ConsensusRound round;
   private Wait wait = Wait.NOTHING;
   private boolean isInQueue;
+  private int lostDuels;
   private boolean isConfirmed;
 
   /** The outcome of a write that waits behind its rivals, see {@link #reply}. */
@@ -110,7 +118,7 @@ final class RoundRunner implements ConsensusEffect.Shell {
     }
     isInQueue = true;
     if (node.queues().hasTurn(place)) {
-      attempt();
+      if (!givesWay()) attempt();
       return;
     }
     wait = Wait.TURN;
@@ -131,13 +139,38 @@ final class RoundRunner implements ConsensusEffect.Shell {
       endWithoutTurn();
     } else if (node.queues().hasTurn(place)) {
       if (withheld.isPresent()) respond(withheld.get());
-      else if (isConfirmed) beginBatch();
-      else awaitConfirmation();
+      else if (!isConfirmed || !givesWay()) beginBatch();
     }
+  }
+
+  /** Leaves the queue if the request has just got its key, and has proposed nothing. */
+  boolean giveUpTurn() {
+    if (wait != Wait.TURN || withheld.isPresent() || !node.queues().hasTurn(place)) return false;
+    wait = Wait.NOTHING;
+    leaveQueue();
+    return true;
+  }
+
+  /** Waits for the round of another node, as long as a prompt one needs. */
+  private boolean givesWay() {
+    Optional<ContendedKeys.Rival> rival = node.contended().rivalOf(plan.key());
+    if (rival.isEmpty()) return false;
+    Duration needed = node.host().lateness().overdueAfter(Work.WRITE, List.of(rival.get().node()));
+    Duration left =
+        Collections.min(List.of(needed, request.replicaTimeout()))
+            .minusNanos(host.nanoTime() - rival.get().sinceNanos());
+    if (left.isNegative() || left.compareTo(timeLeft()) >= 0) return false;
+    wait = Wait.RIVAL;
+    startTimer(left);
+    return true;
   }
 
   /** A round that gets the key without a wait has no request behind it, and takes none. */
   private void beginBatch() {
+    if (!isConfirmed) {
+      awaitConfirmation();
+      return;
+    }
     taken = node.queues().takeChanges(place, host.nanoTime());
     attempt();
   }
@@ -169,7 +202,10 @@ final class RoundRunner implements ConsensusEffect.Shell {
   /** A late rejection counts for no phase, but the next ballot must exceed it. */
   void onReplied(VnodeProtocol.Reply reply) {
     if (reply instanceof VoteProtocol.Outbid outbid)
-      node.ballots().observe(plan.partition(), outbid.number());
+      node.ballots()
+          .observe(plan.partition(), outbid.number() + (lostDuels > 0 ? LEAD_IN_DUEL : 0));
+    if (reply instanceof VoteProtocol.Promised promised && plan.isRead())
+      node.ballots().observe(plan.partition(), Ballots.ballotOf(promised.siblings()));
     Vote vote = messages.onReplied(reply);
     explanation.responded(reply.from(), vote);
     apply(round.onVote(RequestScope.phaseOf(reply.request()), reply.from(), vote, now()));
@@ -184,6 +220,8 @@ final class RoundRunner implements ConsensusEffect.Shell {
   void onTimeout() {
     if (wait == Wait.PAUSE) {
       attempt();
+    } else if (wait == Wait.RIVAL) {
+      beginBatch();
     } else if (withheld.isPresent()) {
       respond(withheld.get());
     } else if (wait == Wait.TURN) {
@@ -222,7 +260,13 @@ final class RoundRunner implements ConsensusEffect.Shell {
     HybridClock clock = local.clock();
     var attempt =
         new Attempt(
-            replicas.get(), request.reach(), ballot, expiring(clock), clock.now(), batch(clock));
+            replicas.get(),
+            request.reach(),
+            ballot,
+            node.writerId(),
+            expiring(clock),
+            clock.now(),
+            batch(clock));
     apply(round.onAttempt(attempt, now()));
   }
 
@@ -257,7 +301,15 @@ final class RoundRunner implements ConsensusEffect.Shell {
   @Override
   public void prepare(ConsensusEffect.Prepare prepare) {
     if (prepare.phase() > 1) node.stats().count(Metric.CONSENSUS_RETRIES);
+    if (lostDuels > 1 && !request.hasEarlierVersion()) askRivalsToGiveWay();
     messages.send(prepare).ifPresent(why -> apply(round.onRefusal(why)));
+  }
+
+  /** No response names the rival. The order is fixed, so that a simulation repeats itself. */
+  private void askRivalsToGiveWay() {
+    for (NodeId peer : new TreeSet<>(request.reach().reachable()))
+      if (!peer.equals(node.self()))
+        node.host().send(peer, new ConsensusProtocol.GiveWay(node.self(), plan.key()));
   }
 
   @Override
@@ -271,7 +323,12 @@ final class RoundRunner implements ConsensusEffect.Shell {
   }
 
   @Override
-  public void retry(Duration maxPause) {
+  public void retry(ConsensusEffect.Retry retry) {
+    if (retry.hasLostDuel()) {
+      lostDuels++;
+      node.contended().onContention(plan.key(), host.nanoTime());
+    }
+    Duration maxPause = retry.maxPause();
     if (maxPause.isZero()) {
       attempt();
       return;

@@ -9,6 +9,10 @@ public sealed interface Vote {
   /** The replica has not responded. */
   enum Awaited implements Vote {
     REACHABLE,
+    /**
+     * It is much slower than the others, so a phase waits for it only if no attempt can do without.
+     */
+    LATE,
     /** It may still respond, but no phase waits for it only to save a write. */
     SUSPECTED
   }

@@ -26,7 +26,8 @@ public record Votes(ReplicaSet replicas, List<Vote> slots) {
   static Votes begin(ReplicaSet replicas, Reach reach) {
     List<Vote> slots = new ArrayList<>(replicas.primaries().size());
     for (NodeId primary : replicas.primaries()) {
-      if (reach.reachable().contains(primary)) slots.add(Awaited.REACHABLE);
+      if (reach.contains(primary))
+        slots.add(reach.isPrompt(primary) ? Awaited.REACHABLE : Awaited.LATE);
       else slots.add(reach.suspected().contains(primary) ? Awaited.SUSPECTED : Denied.DOWN);
     }
     return new Votes(replicas, slots);
@@ -36,7 +37,7 @@ public record Votes(ReplicaSet replicas, List<Vote> slots) {
   Votes again() {
     List<Vote> next = new ArrayList<>(slots.size());
     for (Vote vote : slots)
-      next.add(vote == Denied.DOWN || vote == Awaited.SUSPECTED ? vote : Awaited.REACHABLE);
+      next.add(vote == Denied.DOWN || vote instanceof Awaited ? vote : Awaited.REACHABLE);
     return new Votes(replicas, next);
   }
 
@@ -69,6 +70,15 @@ public record Votes(ReplicaSet replicas, List<Vote> slots) {
     return hasMajority(vote -> !(vote instanceof Denied));
   }
 
+  /** Whether no majority is left, or only one with late replicas, which a higher ballot avoids. */
+  boolean hasFailed() {
+    return !canBeGranted()
+        || has(Awaited.LATE)
+            && !has(Awaited.REACHABLE)
+            && has(Denied.OUTBID)
+            && hasMajority(vote -> grants(vote) || vote == Denied.OUTBID);
+  }
+
   /** Whether a replica has rejected the phase for a reason that another attempt can remove. */
   boolean isOutdated() {
     return has(Denied.OUTBID) || has(Denied.RING_CHANGED);
@@ -77,7 +87,12 @@ public record Votes(ReplicaSet replicas, List<Vote> slots) {
   /** Whether another attempt can succeed. With another ring, it may ask other nodes. */
   boolean isWorthRetry() {
     return has(Denied.RING_CHANGED)
-        || hasMajority(vote -> grants(vote) || vote == Awaited.REACHABLE || vote == Denied.OUTBID);
+        || hasMajority(
+            vote ->
+                grants(vote)
+                    || vote == Awaited.REACHABLE
+                    || vote == Awaited.LATE
+                    || vote == Denied.OUTBID);
   }
 
   boolean hasMajority(Predicate<Vote> counts) {

@@ -98,6 +98,7 @@ public final class NodeMetrics implements MetricSource {
     all.addAll(background.transfers());
     all.addAll(ring());
     all.addAll(failingPartitions());
+    all.addAll(lateMembers());
     all.addAll(clock(view.time()));
     view.tls().ifPresent(tls -> all.add(expiry(tls.certificates())));
     view.newestBackup().ifPresent(begin -> all.add(backupAge(begin)));
@@ -169,6 +170,15 @@ public final class NodeMetrics implements MetricSource {
       worst.merge(operation(kind), now.getOrDefault(kind, 0), Math::max);
     return worst.entrySet().stream()
         .map(each -> new MetricSample(Metric.PARTITIONS_FAILING, each.getKey(), each.getValue()))
+        .toList();
+  }
+
+  /** Only this node and the late ones have a sample, because a ring can have many members. */
+  private List<MetricSample> lateMembers() {
+    Map<NodeId, Integer> members = new TreeMap<>(Map.of(records.nodeId(), 0));
+    for (NodeId late : view.lateness().lasting().keySet()) members.put(late, 1);
+    return members.entrySet().stream()
+        .map(it -> new MetricSample(Metric.MEMBER_LATE, it.getKey().value(), it.getValue()))
         .toList();
   }
 

@@ -44,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * The report of this node about itself. {@link #sample} and {@link #readDisk} update the parts that
@@ -212,6 +213,8 @@ public final class NodeReport {
         view.waitingFor(),
         !view.isStateRead(),
         unreachable(),
+        view.lateness().lasting().entrySet().stream()
+            .collect(Collectors.toMap(it -> it.getKey().value(), it -> name(it.getValue()))),
         view.rejected().stream()
             .map(it -> new RejectedProcess(it.id().value(), it.http()))
             .toList(),

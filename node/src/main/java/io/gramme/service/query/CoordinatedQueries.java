@@ -4,6 +4,7 @@ import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.cluster.buckets.FilledReplicas;
 import io.gramme.cluster.buckets.RaisedReplicas;
+import io.gramme.cluster.liveness.Lateness;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.core.index.Query;
 import io.gramme.core.model.Bucket;
@@ -20,6 +21,7 @@ import io.gramme.service.query.QueryCoordinator.CreatePage;
 import io.gramme.service.query.QueryPlan.Standing;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
@@ -124,13 +126,16 @@ public final class CoordinatedQueries implements Queries {
     Optional<BucketProperties> properties = catalog.flatMap(all -> all.of(bucket));
     if (ring.isEmpty() || properties.isEmpty()) return Optional.empty();
     Peers peers = view.peers();
+    Set<NodeId> late = view.lateness().late(Lateness.Work.SCAN);
     RaisedReplicas raised = view.antiEntropy().raised();
     return Optional.of(
         new QueryPlan(
             ring.get(),
             properties.get(),
             self,
-            node -> node.equals(self) ? Standing.REACHABLE : standing(node, peers, needed),
+            node ->
+                (node.equals(self) ? Standing.REACHABLE : standing(node, peers, needed))
+                    .orLate(late.contains(node)),
             catalog.get().mayHaveNewReplicas(bucket, view.nowMillis()),
             FilledReplicas.count(BucketCatalog.Scope.of(bucket), catalog.get(), raised),
             peers.byId().values().stream().noneMatch(CoordinatedQueries::scansEachPartition)));

@@ -10,6 +10,9 @@ import java.util.Set;
 /** What a page knows about the nodes: their standing in the latest plan, and their responses. */
 final class NodeStandings {
 
+  /** A late node has this fraction of the replica timeout. */
+  private static final int LATE_DIVISOR = 4;
+
   private final Map<NodeId, Long> lastResponseMillis = new HashMap<>();
   private final Set<NodeId> slow = new HashSet<>();
   private QueryPlan plan;
@@ -32,8 +35,10 @@ final class NodeStandings {
   }
 
   /** A node that works through many scans is not silent, although the last of them wait long. */
-  long silentSince(NodeId node, long askedMillis) {
-    return Math.max(askedMillis, lastResponseMillis.getOrDefault(node, askedMillis));
+  boolean isOverdue(NodeId node, long askedMillis, long nowMillis, long timeoutMillis) {
+    long silentSince = Math.max(askedMillis, lastResponseMillis.getOrDefault(node, askedMillis));
+    boolean isLate = plan.standing().apply(node) == QueryPlan.Standing.LATE;
+    return nowMillis - silentSince >= (isLate ? timeoutMillis / LATE_DIVISOR : timeoutMillis);
   }
 
   /** The preference of a replica that has no request and has rejected none. */
@@ -43,14 +48,14 @@ final class NodeStandings {
         if (slow.contains(node)) yield Preference.DOUBTFUL;
         yield node.equals(plan.self()) ? Preference.THIS_NODE : Preference.REACHABLE;
       }
-      case SUSPECTED -> Preference.DOUBTFUL;
+      case LATE, SUSPECTED -> Preference.DOUBTFUL;
       case UNREACHABLE, WITHOUT_INDEXES -> Preference.UNUSABLE;
     };
   }
 
   Optional<Obstacle> obstacle(NodeId node) {
     return switch (plan.standing().apply(node)) {
-      case REACHABLE, SUSPECTED -> Optional.empty();
+      case REACHABLE, LATE, SUSPECTED -> Optional.empty();
       case UNREACHABLE -> Optional.of(Obstacle.UNREACHABLE);
       case WITHOUT_INDEXES -> Optional.of(Obstacle.WITHOUT_INDEXES);
     };

@@ -1,5 +1,6 @@
 package io.gramme.service.query;
 
+import io.gramme.cluster.liveness.Lateness;
 import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.replica.vnode.protocol.BatchProtocol.ReplyBatch;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
@@ -146,9 +147,10 @@ public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Co
   /** The responses of a batch belong to one search, and so to one page. */
   private Behavior<Command> onReplicasReplied(ReplicasReplied replied) {
     if (replied.replies().isEmpty()) return this;
+    Reply first = replied.replies().get(0);
+    node.view().lateness().onResponse(first.from(), timedNumberOf(pageOf(first.request())));
     return apply(
-        pageOf(replied.replies().get(0).request()),
-        (page, now) -> page.round.onReplies(replied.replies(), now));
+        pageOf(first.request()), (page, now) -> page.round.onReplies(replied.replies(), now));
   }
 
   private Behavior<Command> onKeyRead(KeyRead read) {
@@ -216,6 +218,11 @@ public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Co
     timers.cancel(new TickDue(page));
   }
 
+  /** Any response to a page counts. No request for a key has such a number. */
+  private static long timedNumberOf(int page) {
+    return Long.MIN_VALUE + Integer.toUnsignedLong(page);
+  }
+
   private static int pageOf(long request) {
     return (int) (request >> Integer.SIZE);
   }
@@ -248,6 +255,9 @@ public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Co
 
     @Override
     public void search(QueryEffect.Search search) {
+      node.view()
+          .lateness()
+          .onSent(search.node(), Lateness.Work.SCAN, timedNumberOf(create.page()));
       node.vnodes()
           .on(search.node(), node.view().peers())
           .<VnodeProtocol.Input>unsafeUpcast()

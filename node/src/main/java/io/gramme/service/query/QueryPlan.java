@@ -39,11 +39,17 @@ public record QueryPlan(
   /** Whether a query may ask a node. */
   public enum Standing {
     REACHABLE,
+    /** It is much slower than the others, so they are asked first. */
+    LATE,
     /** It became unreachable a moment ago, and is asked only if the query would otherwise fail. */
     SUSPECTED,
     UNREACHABLE,
     /** It has not reported that it can decode a query. */
-    WITHOUT_INDEXES
+    WITHOUT_INDEXES;
+
+    public Standing orLate(boolean isLate) {
+      return isLate && this == REACHABLE ? LATE : this;
+    }
   }
 
   /** A number of replicas that must respond, among some of the primaries. */

@@ -198,8 +198,7 @@ final class RingMerge {
   void onTick(long nowMillis, long replicaTimeoutMillis) {
     for (Asked it : asked.values()) {
       NodeId node = it.source().node();
-      boolean isOverdue =
-          nowMillis - nodes.silentSince(node, it.atMillis()) >= replicaTimeoutMillis;
+      boolean isOverdue = nodes.isOverdue(node, it.atMillis(), nowMillis, replicaTimeoutMillis);
       if (!isOverdue || it.source().request() != Request.AWAITED) continue;
       it.source().onOverdue();
       nodes.onOverdue(node);

@@ -73,6 +73,9 @@ public interface Admin {
    */
   long ringEpoch();
 
+  /** The members that the writes of this node ask last. */
+  Set<NodeId> lateMembers();
+
   /** The identity of the ring; empty while the node knows none. It is cheap, and never changes. */
   Optional<String> ringIdentity();
 

@@ -1,5 +1,6 @@
 package io.gramme.service.status;
 
+import io.gramme.cluster.liveness.Lateness;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.liveness.ProbeAnswer;
@@ -238,6 +239,11 @@ public final class NodeAdmin implements Admin {
   @Override
   public Optional<RingStatus> ring() {
     return view.ring().map(new RingReport(view)::status);
+  }
+
+  @Override
+  public Set<NodeId> lateMembers() {
+    return view.lateness().late(Lateness.Work.WRITE);
   }
 
   @Override

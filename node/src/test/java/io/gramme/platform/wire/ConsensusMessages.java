@@ -16,6 +16,7 @@ import io.gramme.core.patch.Patch;
 import io.gramme.core.patch.PatchKind;
 import io.gramme.request.consensus.Condition;
 import io.gramme.request.consensus.ConsensusPlan;
+import io.gramme.request.consensus.ConsensusProtocol;
 import io.gramme.request.consensus.ConsensusProtocol.Address;
 import io.gramme.request.consensus.ConsensusProtocol.Confirm;
 import io.gramme.request.consensus.ConsensusProtocol.Confirmed;
@@ -24,6 +25,7 @@ import io.gramme.request.consensus.ConsensusProtocol.Forward;
 import io.gramme.request.consensus.ConsensusProtocol.Withdrawn;
 import io.gramme.request.consensus.Decision;
 import io.gramme.request.consensus.KeyOperation;
+import io.gramme.request.coordination.running.CoordinationProtocol;
 import java.util.List;
 import java.util.Optional;
 
@@ -48,14 +50,16 @@ final class ConsensusMessages {
         new Confirm(ANN, 1),
         new Confirmed(ANN, 2),
         new Withdrawn(ANN, 3),
-        new Decided(ANN, 4, new Decision.Chosen(chosen)),
-        new Decided(ANN, 5, new Decision.NothingToDelete()),
-        new Decided(ANN, 6, Decision.UNKNOWN),
+        new Decided(ANN, 4, new Decision.Chosen(chosen), false),
+        new Decided(ANN, 5, new Decision.NothingToDelete(), false),
+        new Decided(ANN, 6, Decision.UNKNOWN, false),
         forward(change(RENEWAL, condition)),
         forward(change(new Patch.Merge(Blob.utf8("{}"), RENEWAL, 4_096), Condition.NONE)),
         forward(change(INCREMENT, Condition.NONE)),
-        new Decided(ANN, 7, changed(Optional.empty())),
-        new Decided(ANN, 8, changed(Optional.of(HOLDER))));
+        new Decided(ANN, 7, changed(Optional.empty()), false),
+        new Decided(ANN, 8, changed(Optional.of(HOLDER)), false),
+        new ConsensusProtocol.GiveWay(ANN.node(), Key.of("carts", "ann")),
+        new CoordinationProtocol.Stopping(ANN.node()));
   }
 
   private static KeyOperation change(Patch patch, Condition condition) {

@@ -36,7 +36,7 @@ class UnmarkedMessagesTest {
       AntiEntropy: BucketsChanged Compare PeersChanged RingChanged
       BucketKeeper: Change Create Reset
       CatalogKeeper: PeersChanged RingCreated RingKnown RingMissing
-      Coordinators: ChangeLimits PeersChanged Read Run Write
+      Coordinators: ChangeLimits PeersChanged Read Run Stop Write
       FeedCoordinator: CreatePage FindLogEnds
       HintBuffers: Asked DamageFound PeersChanged PendingRepairFound RingChanged TargetChanged
       HintBuffers: TargetCounted TickDue

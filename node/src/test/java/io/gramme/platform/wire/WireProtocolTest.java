@@ -88,6 +88,8 @@ import io.gramme.replica.vnode.protocol.VnodeProtocol.Stored;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.VersionCreated;
 import io.gramme.replica.vnode.protocol.VnodeSerializer;
 import io.gramme.replica.vnode.protocol.VoteProtocol;
+import io.gramme.request.consensus.ConsensusProtocol;
+import io.gramme.request.consensus.Decision;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.ReplicaSet;
 import io.gramme.request.coordination.WriteOutcome;
@@ -350,6 +352,8 @@ class WireProtocolTest {
   /** Released nodes send these without their last field. */
   private static List<WireMessage> messagesWithOptionalField() {
     return List.of(
+        new ConsensusProtocol.Decided(
+            new ConsensusProtocol.Address(ANN, -7), 9, Decision.UNKNOWN, true),
         new TermsOfNode(
             ANN,
             List.of(

@@ -59,7 +59,10 @@ class ChangeRoundTest {
     assertThat(round.proposals())
         .extracting(Version::payload)
         .containsExactly(Value.text("xa"), Value.text("ya"));
-    round.attempt(9).vote(voted(version(8, 5, Value.text("xa"))), A, C).vote(ACCEPTED, A, C);
+    round
+        .attempt(9)
+        .vote(RoundFixture.copied(version(8, 5, Value.text("xa"))), A, C)
+        .vote(ACCEPTED, A, C);
     assertThat(replies(round)).containsExactly("xa");
     assertThat(round.proposals().get(2).payload()).isEqualTo(Value.text("xa"));
   }

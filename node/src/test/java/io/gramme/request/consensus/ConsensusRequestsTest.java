@@ -3,11 +3,13 @@ package io.gramme.request.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.gramme.cluster.liveness.Lateness;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.config.NodeSettings;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.model.Expiry;
+import io.gramme.core.model.Feature;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Value;
@@ -34,6 +36,7 @@ import io.gramme.request.coordination.running.Coordinators;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
@@ -187,14 +190,17 @@ class ConsensusRequestsTest {
     promise(prepared());
     Version proposal = vote();
     assertThat(proposal.payload()).isEqualTo(Value.text("eggs"));
-    bob.expectMessage(new Decided(second, AT_BOB.id(), new Decision.Chosen(Siblings.of(proposal))));
+    bob.expectMessage(
+        new Decided(second, AT_BOB.id(), new Decision.Chosen(Siblings.of(proposal)), false));
   }
 
   @Test
   void completesForwardedWriteDuringStopAndRejectsNext() {
     requests.onMessage(new Forward(AT_BOB, PUT, LONG.toMillis()));
     inbox.tell(new Confirmed(AT_BOB, bob.expectMessageClass(Confirm.class).from().id()));
-    CompletableFuture<Void> stopped = requests.stop().toCompletableFuture();
+    CompletableFuture<Void> stopped = new CompletableFuture<>();
+    requests.stop();
+    coordinators.tell(new Coordinators.Stop(stopped));
     inbox.tell(new Forward(AT_BOB, PUT, LONG.toMillis()));
     assertThat(bob.expectMessageClass(Decided.class).decision())
         .isEqualTo(new Decision.Refused(new Refusal.NotReady("the node stops")));
@@ -205,7 +211,7 @@ class ConsensusRequestsTest {
   }
 
   @Test
-  void forwardsToFirstPrimaryAndWithdrawsLateCopy() {
+  void forwardsBesideEarlierVersionAndWithdrawsLateCopy() {
     Peers.Peer peer = new Peers.Peer(BOB, "pekko://gramme@127.0.0.1:1", true);
     coordinators.tell(new Coordinators.PeersChanged(new Peers(Map.of(BOB, peer))));
     ConsensusRequests origin = requests(BOB, ANN);
@@ -214,11 +220,26 @@ class ConsensusRequestsTest {
     Address from = bob.expectMessageClass(Forward.class).from();
     origin.onMessage(new Confirm(AT_BOB, from.id()));
     bob.expectMessage(new Confirmed(from, AT_BOB.id()));
-    origin.onMessage(new Decided(AT_BOB, from.id(), Decision.UNKNOWN));
+    origin.onMessage(new Decided(AT_BOB, from.id(), Decision.UNKNOWN, false));
     client.expectMessage(Decision.UNKNOWN);
     assertThat(trace.whenEnded()).succeedsWithin(LONG);
     origin.onMessage(new Confirm(new Address(BOB, 8), from.id()));
     bob.expectMessage(new Withdrawn(from, 8));
+  }
+
+  @Test
+  void runsAtOriginUntilKeyIsContended() {
+    var peer =
+        new Peers.Peer(
+            BOB, "pekko://gramme@127.0.0.1:1", true, false, true, Set.of(Feature.ANY_COORDINATOR));
+    coordinators.tell(new Coordinators.PeersChanged(new Peers(Map.of(BOB, peer))));
+    ConsensusRequests origin = requests(BOB, ANN);
+    origin.submit(PUT, LONG, Trace.NONE, client.ref()::tell);
+    assertThat(prepared().ballot()).isPositive();
+
+    origin.onMessage(new ConsensusProtocol.GiveWay(BOB, PUT.key()));
+    origin.submit(PUT, LONG, Trace.NONE, client.ref()::tell);
+    bob.expectMessageClass(Forward.class);
   }
 
   private void submit(ConsensusPlan plan) {
@@ -269,6 +290,7 @@ class ConsensusRequestsTest {
                 new RecordRules(20, 5, 100_000),
                 settings,
                 LONG,
-                () -> false)));
+                () -> false,
+                new Lateness(() -> 0))));
   }
 }

@@ -36,7 +36,6 @@ import io.gramme.request.consensus.Vote.Denied;
 import io.gramme.request.coordination.Reach;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.ReplicaSet;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -114,7 +113,11 @@ class ConsensusRoundTest {
   void writeProposesItsBallotAsRevisionAfterFirstMajority() {
     RoundFixture write = write(revision(5), MILK).attempt(9);
     write.vote(voted(OLD), A).vote(copied(NEW), B);
-    Version proposal = Ballots.proposal(9, 9, HybridTime.ofMillis(WALL_MILLIS), MILK);
+    HybridTime time = HybridTime.ofMillis(WALL_MILLIS);
+    Version proposal =
+        Ballots.withWriters(
+            Ballots.proposal(9, 9, time, MILK),
+            Ballots.writersOf(Siblings.of(NEW)).after(RoundFixture.WRITER, 9, time));
     assertThat(write.proposals()).containsExactly(proposal);
     assertThat(write.vote(ACCEPTED, C, A).decision()).contains(chosen(proposal));
   }
@@ -163,12 +166,45 @@ class ConsensusRoundTest {
   void retrySucceedsWhenItFindsItsOwnProposal() {
     RoundFixture write = outbidAfterProposal(revision(5));
     Version own = Ballots.withBallot(write.proposals().get(0), 11);
-    write.attempt(12).vote(voted(own), A, B).vote(ACCEPTED, A, B);
-    assertThat(write.decision()).contains(chosen(Ballots.withBallot(own, 12)));
+    write.attempt(12).vote(voted(own), A, B);
+    assertThat(write.decision()).contains(chosen(write.proposals().get(0)));
   }
 
   @Test
-  void retryIsUnknownWhenItFindsLaterRevision() {
+  void retryReturnsOwnRevisionOnceItsSuccessorIsAccepted() {
+    RoundFixture write = outbidAfterProposal(Condition.NONE);
+    Version own = write.proposals().get(0);
+    Version successor = ofRival(own);
+    write.attempt(12).vote(copied(successor), A, B);
+    assertThat(write.decision()).isEmpty();
+    assertThat(write.proposals()).endsWith(Ballots.withBallot(successor, 12));
+
+    assertThat(write.vote(ACCEPTED, A, B).decision()).contains(chosen(own));
+  }
+
+  @Test
+  void retryProposesAgainWhenLaterRevisionIsNotBuiltOnItsOwn() {
+    RoundFixture write = outbidAfterProposal(Condition.NONE);
+    write.attempt(12).vote(voted(ofRival(version(5, 5, EGGS))), A, B).vote(ACCEPTED, A, B);
+    assertThat(Ballots.revisionOf(write.proposals().get(1))).isEqualTo(12);
+    assertThat(write.decision()).contains(chosen(write.proposals().get(1)));
+  }
+
+  @Test
+  void retriesAtOnceWhenOnlyLateReplicaCouldSaveTheAttempt() {
+    RoundFixture write = write(Condition.NONE, MILK);
+    write.reach = write.reach.withLate(Set.of(C));
+    assertThat(write.attempt(9).vote(ABSENT, A).vote(Denied.OUTBID, B).last())
+        .isEqualTo(Retry.AT_ONCE);
+  }
+
+  private static Version ofRival(Version found) {
+    return Ballots.withWriters(
+        version(11, 11, EGGS), Ballots.writersOf(Siblings.of(found)).after(1, 11, found.time()));
+  }
+
+  @Test
+  void retryIsUnknownWhenItFindsLaterRevisionWithoutWriters() {
     RoundFixture write = outbidAfterProposal(Condition.NONE);
     write.attempt(12).vote(voted(version(11, 11, EGGS)), A, B);
     assertThat(write.decision()).contains(Decision.UNKNOWN);
@@ -211,7 +247,7 @@ class ConsensusRoundTest {
   void retriesSoonWhenOneReplicaOutbidsAndAnotherIsSilent() {
     RoundFixture write = write(Condition.NONE, MILK).attempt(9).vote(ABSENT, A);
     assertThat(write.vote(Denied.OUTBID, B).last()).isEqualTo(new StartTimer(LIMITS.grace()));
-    assertThat(write.timeout().last()).isEqualTo(new Retry(Duration.ZERO));
+    assertThat(write.timeout().last()).isEqualTo(Retry.AT_ONCE);
   }
 
   @Test

@@ -24,9 +24,18 @@ class KnownBallotsTest {
   }
 
   @Test
-  void countsOnWithinAMinuteAndWhenTheClockIsBehind() {
+  void exceedsEarlierBallotsOfOtherNodesWithinOneCeiling() {
     long first = ballots.next(0, 0, NOW);
-    assertThat(ballots.next(0, 0, NOW + 59_000)).isEqualTo(first + 1);
+    KnownBallots other = new KnownBallots();
+    other.next(0, 0, NOW);
+    long ofOther = other.next(0, first + 500, NOW + 58_000);
+    assertThat(ballots.next(0, 0, NOW + 59_999)).isStrictlyBetween(ofOther, first + (1 << 20));
+  }
+
+  @Test
+  void countsOnWhenTheClockIsBehind() {
+    long first = ballots.next(0, 0, NOW);
+    assertThat(ballots.next(0, 0, NOW)).isEqualTo(first + 1);
     assertThat(ballots.next(0, first + 7, 0)).isEqualTo(first + 8);
     assertThat(ballots.next(1, first, 0)).isEqualTo(first + 1);
   }

@@ -26,6 +26,7 @@ final class RoundFixture {
   static final NodeId C = new NodeId("c");
   static final NodeId D = new NodeId("d");
   static final ConsensusLimits LIMITS = ConsensusLimits.DEFAULT;
+  static final long WRITER = 77;
   static final long WALL_MILLIS = 1_000_000;
   static final Value MILK = Value.text("milk");
   static final Value EGGS = Value.text("eggs");
@@ -73,7 +74,8 @@ final class RoundFixture {
   RoundFixture attempt(long ballot) {
     var time = HybridTime.ofMillis(WALL_MILLIS);
     return apply(
-        round.onAttempt(new Attempt(replicas, reach, ballot, operation, time, batch), now()));
+        round.onAttempt(
+            new Attempt(replicas, reach, ballot, WRITER, operation, time, batch), now()));
   }
 
   /** Passes the same response of each node to the last phase. */

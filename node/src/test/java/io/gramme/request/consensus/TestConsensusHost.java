@@ -1,5 +1,6 @@
 package io.gramme.request.consensus;
 
+import io.gramme.cluster.liveness.Lateness;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.NodeTime;
 import io.gramme.core.model.Feature;
@@ -61,6 +62,16 @@ public record TestConsensusHost(
   @Override
   public long wallMillis() {
     return time.getAsLong();
+  }
+
+  @Override
+  public long nanoTime() {
+    return System.nanoTime();
+  }
+
+  @Override
+  public Lateness lateness() {
+    return new Lateness(() -> 0);
   }
 
   @Override

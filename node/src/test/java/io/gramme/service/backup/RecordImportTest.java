@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketKeeper;
 import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.cluster.liveness.Lateness;
 import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.cluster.ringstate.MembershipStatus;
 import io.gramme.config.NodeSettings;
@@ -320,7 +321,8 @@ class RecordImportTest {
                 new RecordRules(20, 5, 1_000),
                 new NodeSettings.Requests(1, 9_000, 9_000, minute, 1_000, minute, minute, minute),
                 minute,
-                () -> false)));
+                () -> false,
+                new Lateness(() -> 0))));
   }
 
   private void ringWithConsistentType() {

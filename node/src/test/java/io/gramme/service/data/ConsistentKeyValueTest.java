@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.cluster.liveness.Lateness;
 import io.gramme.cluster.ringstate.MembershipStatus;
 import io.gramme.config.NodeSettings;
 import io.gramme.core.causality.Ballots;
@@ -165,7 +166,8 @@ class ConsistentKeyValueTest {
                     new RecordRules(20, 5, 1_000),
                     new NodeSettings.Requests(10, 9_000, 9_000, LONG, 1_000, LONG, LONG, LONG),
                     LONG,
-                    () -> false)));
+                    () -> false,
+                    new Lateness(() -> 0))));
     var host = new TestConsensusHost(List.of(ANN), coordinators::tell, message -> {}, () -> NOW);
     var limits = new ConsensusLimits(LONG, LONG, LONG, 5, 9, 9, 999);
     var consensus = new ConsensusRequests(ANN, limits, host, stats);

@@ -93,6 +93,7 @@ record RoundsInRandomOrder(
 
   private Step<WriteRound, WriteEffect> respond(
       WriteRound round, WriteEffect effect, WritePlan plan, NodeId self) {
+    if (effect instanceof WriteEffect.Probe probe) return round.onProbed(probe.to());
     if (effect instanceof WriteEffect.Forward sent)
       return round.onForwardAnswered(sent.to(), write(plan, sent.to(), List.of(sent.to())));
     if (effect instanceof WriteEffect.CreateVersion

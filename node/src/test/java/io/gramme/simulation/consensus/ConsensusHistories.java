@@ -33,6 +33,8 @@ public final class ConsensusHistories implements Histories {
               Map.entry(PlantedFault.NO_FENCE, Theme.MOVES),
               Map.entry(PlantedFault.RETRY_FORGETS_PROPOSAL, Theme.DUELS),
               Map.entry(PlantedFault.BATCH_REAPPLIES_OWN_PROPOSAL, Theme.DUELS),
+              Map.entry(PlantedFault.WRITERS_WITHOUT_FLOOR, Theme.DUELS),
+              Map.entry(PlantedFault.OWN_ENTRY_WITHOUT_VOTE, Theme.DUELS),
               Map.entry(PlantedFault.EXPIRY_WITHOUT_VOTE, Theme.LEASES),
               Map.entry(PlantedFault.VOTE_REPORTED_BEFORE_SYNC, Theme.CRASH_BEFORE_SYNC),
               Map.entry(PlantedFault.DAMAGE_KEEPS_VOTER_ENTRY, Theme.DISK_LOST_AFTER_VOTE)));
@@ -78,6 +80,7 @@ public final class ConsensusHistories implements Histories {
     World world = World.of(scenario);
     world.add(
         new ConsistentClients(world, theme, theme.durationMillis / random.any(List.of(8, 14))));
+    world.observe(new WriterFaults(world));
     // Changes draw the ambushes away from the keys for which the other themes are made.
     boolean hasChanges = isOpen || seed / Theme.values().length % 5 == 3;
     return hasChanges ? world.add(new ChangeClients(world, theme.durationMillis)) : world;

@@ -101,16 +101,8 @@ public record AskingQuorum(ReadRound.Gathering round, List<NodeId> asked, List<R
   }
 
   /** The quorum has had its time, which is shorter than the replica timeout. */
-  public Step<ReadRound, ReadEffect> onLate() {
+  public Step<ReadRound, ReadEffect> onOverdue() {
     return askOthers(Step.to(round));
-  }
-
-  /** The primaries of the quorum without a response. */
-  public List<NodeId> silent() {
-    ReadProgress progress = round.progress();
-    return asked.stream()
-        .filter(it -> !progress.hasAnswered(it) && !progress.digests().needsValue(it))
-        .toList();
   }
 
   /** Ends the round if the client has its reply, and no primary of the quorum needs a repair. */

@@ -70,17 +70,10 @@ public record ReadProgress(
     return begin(plan, reach, DigestReads.NONE);
   }
 
-  /**
-   * Requests the value from one primary and digests from the others. The value comes from this node
-   * if it is a primary, else from the first reachable one.
-   */
+  /** Requests the value from one primary and digests from the others. */
   static Step<ReadProgress, ReadEffect> begin(ReadPlan plan, Reach reach, NodeId self) {
-    if (plan.primaries().contains(self) && reach.contains(self))
-      return begin(plan, reach, DigestReads.exceptFrom(self));
-    for (NodeId first : plan.primaries()) {
-      if (reach.contains(first)) return begin(plan, reach, DigestReads.exceptFrom(first));
-    }
-    return begin(plan, reach);
+    Optional<NodeId> source = reach.sourceAmong(plan.primaries(), self);
+    return begin(plan, reach, source.map(DigestReads::exceptFrom).orElse(DigestReads.NONE));
   }
 
   static Step<ReadProgress, ReadEffect> begin(ReadPlan plan, Reach reach, DigestReads digests) {

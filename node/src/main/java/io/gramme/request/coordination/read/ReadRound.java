@@ -86,8 +86,8 @@ public sealed interface ReadRound
   }
 
   /**
-   * Requests the value from one primary and digests of large values from the others. This node
-   * returns the value if it is a primary, since that needs no network; else the first primary does.
+   * Requests the value from one primary and digests of large values from the others, see {@link
+   * Reach#sourceAmong}.
    *
    * @param self this node
    */
@@ -170,6 +170,11 @@ public sealed interface ReadRound
       return progress.answers().isEmpty() && progress.ringChanged().isEmpty()
           ? refuse(new Refusal.TimedOut())
           : refuse(progress.refusal(progress.tally().shortfall()));
+    }
+
+    /** The source of a large value is overdue: the primaries with digests return it too. */
+    public Step<ReadRound, ReadEffect> onOverdue() {
+      return evaluate(progress.requestUnresolved());
     }
 
     private static Step<ReadRound, ReadEffect> evaluate(Step<ReadProgress, ReadEffect> step) {

@@ -24,6 +24,7 @@ record ActorTransport(
     Map<NodeId, ActorRef<HintProtocol.Command>> hints,
     Map<NodeId, ActorRef<ForwardedWrite>> coordinators,
     Set<NodeId> withoutIdentities,
+    boolean hasEarlierVersion,
     ActorRef<VnodeProtocol.Reply> replies,
     ActorRef<VnodeProtocol.Reply> ignoredReplies,
     ActorRef<WriteAnswered> forwardAnswers)

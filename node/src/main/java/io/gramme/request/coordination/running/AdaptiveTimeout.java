@@ -36,7 +36,12 @@ final class AdaptiveTimeout {
 
   /** The timeout for a request that starts now. */
   Duration current() {
-    long expected = (long) (meanNanos + DEVIATIONS * deviationNanos);
+    return covering(1);
+  }
+
+  /** The timeout for a request that waits for several responses, one after the other. */
+  Duration covering(int responses) {
+    long expected = (long) (responses * (meanNanos + DEVIATIONS * deviationNanos));
     long shortest = configured.toNanos();
     return Duration.ofNanos(Math.max(shortest, Math.min(expected, shortest * MAX_STRETCH)));
   }

@@ -26,6 +26,9 @@ public interface CoordinationProtocol {
     }
   }
 
+  /** A node will stop, so others should coordinate. It still serves as a replica. */
+  record Stopping(NodeId node) implements Coordinators.Command, WireMessage {}
+
   /** The outcome of a forwarded write. */
   record WriteAnswered(long request, NodeId from, WriteOutcome outcome) implements WireMessage {}
 }

@@ -57,6 +57,11 @@ public final class CoordinationSerializer extends BinarySerializer {
                 (it, out) -> writeWrite(it, refs, out),
                 in -> readWrite(refs, in, true))
             .onlyIf(it -> it.plan().identity().isNone()),
+        format(
+            "s",
+            CoordinationProtocol.Stopping.class,
+            (it, out) -> out.writeNode(it.node()),
+            in -> new CoordinationProtocol.Stopping(in.readNode())),
         readOnly("w", ForwardedWrite.class, in -> readWrite(refs, in, false)),
         format(
             "a",

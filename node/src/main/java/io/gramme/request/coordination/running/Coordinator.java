@@ -24,6 +24,9 @@ public interface Coordinator {
 
   void onNodeLost(NodeId node);
 
+  /** The node that the request waits for has taken much longer than the others do. */
+  default void onOverdue() {}
+
   void onTimeoutPassed();
 
   void onDeadlinePassed();

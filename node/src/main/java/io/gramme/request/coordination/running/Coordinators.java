@@ -1,5 +1,6 @@
 package io.gramme.request.coordination.running;
 
+import io.gramme.cluster.liveness.Lateness;
 import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.liveness.Suspicions;
@@ -27,6 +28,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -53,6 +55,8 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
           Run,
           PeersChanged,
           ChangeLimits,
+          Stop,
+          CoordinationProtocol.Stopping,
           CoordinationProtocol.ForwardedWrite,
           ReplicaReplied,
           ReplicasReplied,
@@ -155,6 +159,13 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
   public record ChangeLimits(int requestsInFlightLimit, long bytesInFlightLimit)
       implements Command {}
 
+  /**
+   * The node stops: it informs its peers, and completes the requests that it has accepted.
+   *
+   * @param drained completes when none is left
+   */
+  public record Stop(CompletableFuture<Void> drained) implements Command {}
+
   private record ReplicaReplied(VnodeProtocol.Reply reply) implements Command {}
 
   private record ReplicasReplied(BatchProtocol.ReplyBatch batch) implements Command {}
@@ -183,7 +194,8 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
       RecordRules rules,
       NodeSettings.Requests settings,
       Duration tombstoneGrace,
-      BooleanSupplier hasFailingDisk) {}
+      BooleanSupplier hasFailingDisk,
+      Lateness lateness) {}
 
   private final Dependencies dependencies;
   private final ThisNode node;
@@ -223,6 +235,7 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
             new RunningRequests.Clocks(node.wallMillis(), System::nanoTime, identities(node)),
             new Children(),
             transport(),
+            dependencies.lateness(),
             node.stats());
   }
 
@@ -247,6 +260,8 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
         .onMessage(ActorStopped.class, this::onActorStopped)
         .onMessage(PeersChanged.class, this::onPeersChanged)
         .onMessage(ChangeLimits.class, this::onChangeLimits)
+        .onMessage(Stop.class, this::onStop)
+        .onMessage(CoordinationProtocol.Stopping.class, this::onStopping)
         .build();
   }
 
@@ -304,11 +319,27 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
     Set<NodeId> reachable = new HashSet<>(peers.reachable());
     reachable.add(node.id());
     requests.onPeersChanged(new Reach(reachable, peers.suspected()), transport());
+    dependencies.lateness().retain(id -> id.equals(node.id()) || peers.peer(id).isPresent());
     return this;
   }
 
   private Behavior<Command> onChangeLimits(ChangeLimits message) {
     requests.onChangeLimits(message);
+    return this;
+  }
+
+  private Behavior<Command> onStop(Stop message) {
+    NodeRefs<Command> others = NodeRefs.ofPeers(PATH, getContext().getSystem());
+    for (NodeId peer : peers.reachable())
+      if (peers.supports(peer, Feature.ANY_COORDINATOR))
+        others.on(peer, peers).tell(new CoordinationProtocol.Stopping(node.id()));
+    dependencies.lateness().onStopping(node.id());
+    requests.onStop(() -> message.drained().complete(null));
+    return this;
+  }
+
+  private Behavior<Command> onStopping(CoordinationProtocol.Stopping message) {
+    dependencies.lateness().onStopping(message.node());
     return this;
   }
 
@@ -326,7 +357,10 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
         .all(peers)
         .forEach((id, ref) -> vnodes.put(id, senderTo(id, ref)));
     Set<NodeId> withoutIdentities = new HashSet<>();
+    boolean hasEarlierVersion = false;
     for (Peers.Peer peer : peers.byId().values()) {
+      boolean mayRun = peer.isReachable() || peer.isSuspected();
+      hasEarlierVersion |= mayRun && !peer.supports(Feature.ANY_COORDINATOR);
       if (!peer.supports(Feature.WRITE_IDENTITIES)) withoutIdentities.add(peer.id());
     }
     return new ActorTransport(
@@ -334,6 +368,7 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
         NodeRefs.of(HintBuffers.PATH, system, node.id(), dependencies.hints()).all(peers),
         NodeRefs.<CoordinationProtocol.ForwardedWrite>ofPeers(PATH, system).all(peers),
         withoutIdentities,
+        hasEarlierVersion,
         replies,
         system.ignoreRef(),
         forwardAnswers);

@@ -1,5 +1,6 @@
 package io.gramme.request.coordination.running;
 
+import io.gramme.cluster.liveness.Lateness.Work;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.machine.Step;
 import io.gramme.core.model.Durability;
@@ -9,13 +10,18 @@ import io.gramme.replica.hints.HintProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import io.gramme.request.coordination.ExplanationText;
+import io.gramme.request.coordination.Reach;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.ReadPlan;
 import io.gramme.request.coordination.read.AskingQuorum;
 import io.gramme.request.coordination.read.ReadEffect;
 import io.gramme.request.coordination.read.ReadRound;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -35,14 +41,16 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
   private final ReadMemory memory;
   private final RequestWaits waits;
   private final Optional<ReplicaTimes> times;
-  private final long begunNanos;
 
   private ReadRound round;
   private boolean isAnswered;
   private boolean hasTimedOut;
 
-  /** Whether the timer runs for the quorum of a batch, and the replica timeout follows it. */
-  private boolean timesQuorum;
+  /** Whether the read waits for chosen nodes: the quorum of a batch, or the source of a value. */
+  private boolean canBeOverdue;
+
+  /** What is left of the replica timeout when the quorum of a batch is overdue. */
+  private Optional<Duration> afterQuorum = Optional.empty();
 
   /** Whether too many answered requests wait for late replicas, so that this one must end. */
   private boolean isOverLimit;
@@ -62,7 +70,7 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
     this.waits = new RequestWaits(router.self(), request.startNanos());
     this.times =
         plan.isOfBatch() ? Optional.empty() : ReplicaTimes.of(request.number(), plan.primaries());
-    this.begunNanos = plan.isOfBatch() ? host.nanoTime() : 0;
+
     this.explanation =
         request.trace().isOn()
             ? Optional.of(new ReadExplanation(request.trace(), router.self(), plan))
@@ -75,19 +83,47 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
    */
   @Override
   public void begin() {
-    List<NodeId> quorum = plan.isOfBatch() ? fastestQuorum() : List.of();
-    timesQuorum = !quorum.isEmpty();
-    RequestTimeouts timeouts = request.timeouts();
-    timeOutAfter(timesQuorum ? timeouts.quorumTimeout() : timeouts.replicaTimeout());
+    Reach reach = router.reachFor(Work.READ);
+    List<NodeId> quorum = plan.isOfBatch() ? nearestQuorum(reach) : List.of();
     explanation.ifPresent(ReadExplanation::begin);
-    if (timesQuorum) apply(AskingQuorum.begin(plan, router.reach(), quorum, memory.hasRoom()));
-    else if (memory.hasRoom()) apply(ReadRound.begin(plan, router.reach(), router.self()));
-    else apply(ReadRound.beginWithDigests(plan, router.reach()));
+    if (!quorum.isEmpty()) {
+      timeQuorum(quorum);
+      apply(AskingQuorum.begin(plan, reach, quorum, memory.hasRoom()));
+      return;
+    }
+    timeOutAfter(request.timeouts().replicaTimeout());
+    if (memory.hasRoom()) apply(ReadRound.begin(plan, reach, router.self()));
+    else apply(ReadRound.beginWithDigests(plan, reach));
   }
 
-  private List<NodeId> fastestQuorum() {
-    List<NodeId> candidates = router.speeds().fastest(plan.primaries(), begunNanos);
-    return AskingQuorum.select(plan, router.reach(), candidates);
+  private List<NodeId> nearestQuorum(Reach reach) {
+    // Other threads change the distances, so each is read once.
+    Map<NodeId, Long> ranks = new LinkedHashMap<>();
+    for (NodeId node : plan.primaries())
+      if (reach.isPrompt(node))
+        ranks.put(node, node.equals(router.self()) ? -1 : router.lateness().distanceRank(node));
+    List<NodeId> candidates = new ArrayList<>(ranks.keySet());
+    candidates.sort(Comparator.comparing(ranks::get));
+    return AskingQuorum.select(plan, reach, candidates);
+  }
+
+  /** One timer is enough for the many reads of a batch: the replica timeout follows it. */
+  private void timeQuorum(List<NodeId> quorum) {
+    Duration timeout = request.timeouts().replicaTimeout();
+    long nanos =
+        Math.min(
+            router.lateness().overdueAfter(Work.READ, quorum).toNanos(), timeout.toNanos() / 2);
+    canBeOverdue = true;
+    afterQuorum = Optional.of(timeout.minusNanos(nanos));
+    host.startTimer(TIMER, new RequestEvent.Overdue(), Duration.ofNanos(nanos));
+  }
+
+  /** Only a digest shows that the value is large, so other reads need no second timer. */
+  private void timeSource() {
+    if (canBeOverdue || isAnswered) return;
+    canBeOverdue = true;
+    var overdue = new RequestEvent.Overdue();
+    host.startTimer(overdue, overdue, router.lateness().overdueAfter(Work.READ, plan.primaries()));
   }
 
   private void timeOutAfter(Duration time) {
@@ -99,7 +135,7 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
     waits.awaited(reply.from());
     if (explanation.isPresent()) explanation.get().replied(reply);
     if (reply instanceof VnodeProtocol.KeyRead || reply instanceof VnodeProtocol.DigestRead)
-      responded(reply.from());
+      times.ifPresent(it -> it.responded(reply.from()));
     if (reply instanceof VnodeProtocol.KeyRead read) {
       apply(
           memory.onValue(read.from(), read.siblings().memoryBytes())
@@ -108,17 +144,13 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
     } else if (reply instanceof VnodeProtocol.DigestRead digested) {
       memory.onDigest(digested.from(), digested.bytes());
       apply(round.onDigest(digested.from(), digested.digest()));
+      timeSource();
     } else {
       memory.onNoValue(reply.from());
       boolean ringChanged =
           reply instanceof VnodeProtocol.Refused refused && refused.why() == Reason.RING_CHANGED;
       apply(ringChanged ? round.onRingChanged(reply.from()) : round.onFailure(reply.from()));
     }
-  }
-
-  private void responded(NodeId node) {
-    times.ifPresent(it -> it.responded(node));
-    if (round instanceof AskingQuorum) router.speeds().responded(node, begunNanos, host.nanoTime());
   }
 
   private Step<ReadRound, ReadEffect> onMemoryLimit(NodeId node) {
@@ -142,25 +174,18 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
     apply(round.onFailure(node));
   }
 
-  /**
-   * Starts the next timer. One at a time is sufficient: the timeout of a quorum, the replica
-   * timeout and the deadline always end in this order.
-   */
+  @Override
+  public void onOverdue() {
+    afterQuorum.ifPresent(this::timeOutAfter);
+    afterQuorum = Optional.empty();
+    if (round instanceof AskingQuorum asking) apply(asking.onOverdue());
+    if (!(round instanceof ReadRound.Gathering gathering)) return;
+    Step<ReadRound, ReadEffect> hedged = gathering.onOverdue();
+    if (hedged.effects().isEmpty() || router.takeHedge()) apply(hedged);
+  }
+
   @Override
   public void onTimeoutPassed() {
-    if (timesQuorum) onQuorumTimeout();
-    else onReplicaTimeout();
-  }
-
-  private void onQuorumTimeout() {
-    timesQuorum = false;
-    timeOutAfter(request.timeouts().replicaTimeout().minus(request.timeouts().quorumTimeout()));
-    if (!(round instanceof AskingQuorum asking)) return;
-    for (NodeId node : asking.silent()) router.speeds().wasLate(node, host.nanoTime());
-    apply(asking.onLate());
-  }
-
-  private void onReplicaTimeout() {
     hasTimedOut = true;
     if (!isAnswered) waits.endFirstStep(silentNode());
     if (!isAnswered) request.trace().note("waited", router.self(), ExplanationText.TIMEOUT_PASSED);
@@ -236,8 +261,9 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
   }
 
   private void ask(NodeId primary, long digestAboveBytes) {
-    transport.sendToVnode(
+    router.sendTimed(
         primary,
+        Work.READ,
         new VnodeProtocol.Get(
             request.number(),
             plan.partition(),

@@ -1,5 +1,7 @@
 package io.gramme.request.coordination.running;
 
+import io.gramme.cluster.liveness.Lateness;
+import io.gramme.cluster.liveness.Lateness.Work;
 import io.gramme.core.model.NodeId;
 import io.gramme.platform.stats.Metric;
 import io.gramme.platform.stats.NodeStats;
@@ -13,7 +15,6 @@ import org.apache.pekko.actor.typed.ActorRef;
  *
  * @param reach nodes that a request may ask, including this one
  * @param budget limits unacknowledged bytes per peer
- * @param speeds selects the replicas for the reads of batches
  */
 record ReplicaRouter(
     CoordinationSettings settings,
@@ -21,16 +22,30 @@ record ReplicaRouter(
     Transport transport,
     PeerByteBudget budget,
     NodeStats stats,
-    ReplicaSpeeds speeds) {
+    Lateness lateness,
+    HedgeBudget hedges) {
 
-  /** A router that has measured no node yet. */
-  ReplicaRouter(
-      CoordinationSettings settings,
-      Reach reach,
-      Transport transport,
-      PeerByteBudget budget,
-      NodeStats stats) {
-    this(settings, reach, transport, budget, stats, new ReplicaSpeeds(settings.self()));
+  /** The router after a change of the peers. */
+  ReplicaRouter with(Reach otherReach, Transport otherTransport) {
+    return new ReplicaRouter(settings, otherReach, otherTransport, budget, stats, lateness, hedges);
+  }
+
+  /** The reach with the nodes that are late now. */
+  Reach reachFor(Work work) {
+    return reach.withLate(lateness.late(work));
+  }
+
+  /** Sends a command whose response time shows whether the node is late. */
+  void sendTimed(NodeId to, Work work, VnodeProtocol.Command command) {
+    lateness.onSent(to, work, command.request());
+    transport.sendToVnode(to, command);
+  }
+
+  /** Whether a request may ask a second node before its replica timeout. It must then do so. */
+  boolean takeHedge() {
+    if (!hedges.take()) return false;
+    stats.count(Metric.REQUESTS_HEDGED);
+    return true;
   }
 
   NodeId self() {

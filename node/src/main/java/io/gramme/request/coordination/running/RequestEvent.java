@@ -50,6 +50,14 @@ public sealed interface RequestEvent {
     }
   }
 
+  /** The time of {@link Coordinator#onOverdue} has passed. */
+  record Overdue() implements Input {
+    @Override
+    public void applyTo(Coordinator coordinator) {
+      coordinator.onOverdue();
+    }
+  }
+
   /** The replica timeout has passed. */
   record TimeoutPassed() implements Input {
     @Override

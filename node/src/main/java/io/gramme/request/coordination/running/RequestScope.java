@@ -1,5 +1,6 @@
 package io.gramme.request.coordination.running;
 
+import io.gramme.cluster.liveness.Lateness.Work;
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.request.coordination.Reach;
@@ -42,7 +43,11 @@ public final class RequestScope {
    * @param phase from 0 to 32,767
    */
   public long numberOf(int phase) {
-    return (long) phase << REQUEST_BITS | request.number();
+    return numberOf(request.number(), phase);
+  }
+
+  static long numberOf(long request, int phase) {
+    return (long) phase << REQUEST_BITS | request;
   }
 
   /** The phase that a response belongs to. */
@@ -76,7 +81,17 @@ public final class RequestScope {
 
   /** The nodes that the request may ask now. */
   public Reach reach() {
-    return router.get().reach();
+    return router.get().reachFor(Work.WRITE);
+  }
+
+  /** Whether the request may ask a second node before its replica timeout. It must then do so. */
+  public boolean takeHedge() {
+    return request.router().takeHedge();
+  }
+
+  /** See {@link Transport#hasEarlierVersion}. */
+  public boolean hasEarlierVersion() {
+    return router.get().transport().hasEarlierVersion();
   }
 
   /** Receives the responses of replicas. */
@@ -86,6 +101,11 @@ public final class RequestScope {
 
   public void send(NodeId node, VnodeProtocol.Command command) {
     router.get().transport().sendToVnode(node, command);
+  }
+
+  /** Sends a command whose response time shows whether the node is late. */
+  public void sendTimed(NodeId node, Work work, VnodeProtocol.Command command) {
+    router.get().sendTimed(node, work, command);
   }
 
   /**

@@ -17,9 +17,6 @@ record RequestTimeouts(Duration timeout, Duration replicaTimeout, long deadlineM
   /** The replica timeout is at most this fraction of the time that the request has. */
   private static final int TIMEOUT_DIVISOR = 4;
 
-  /** A quorum that is asked alone has this fraction of the replica timeout. */
-  private static final int QUORUM_DIVISOR = 6;
-
   RequestTimeouts {
     if (replicaTimeout.toMillis() < 1) replicaTimeout = Duration.ofMillis(1);
   }
@@ -45,11 +42,6 @@ record RequestTimeouts(Duration timeout, Duration replicaTimeout, long deadlineM
     long leftMillis = Math.min(deadlineMillis - nowMillis, MAX_FORWARDED_MILLIS);
     Duration timeout = Duration.ofMillis(Math.max(MIN_FORWARDED_MILLIS, leftMillis));
     return new RequestTimeouts(timeout, within(timeout, usual).dividedBy(2), deadlineMillis);
-  }
-
-  /** The time after which the read of a batch asks the other primaries. */
-  Duration quorumTimeout() {
-    return Duration.ofNanos(replicaTimeout.toNanos() / QUORUM_DIVISOR);
   }
 
   private static Duration within(Duration timeout, Duration usual) {

@@ -1,5 +1,7 @@
 package io.gramme.request.coordination.running;
 
+import io.gramme.cluster.liveness.Lateness;
+import io.gramme.cluster.liveness.Lateness.Work;
 import io.gramme.core.model.NodeId;
 import io.gramme.platform.stats.Metric;
 import io.gramme.platform.stats.NodeStats;
@@ -42,6 +44,9 @@ public final class RunningRequests<A> {
    */
   private static final int MAX_IDLE = 512;
 
+  /** The coordinator stores the version, and then the other replicas do. */
+  private static final int STEPS_OF_WRITE = 2;
+
   /**
    * The clocks of the node.
    *
@@ -62,7 +67,11 @@ public final class RunningRequests<A> {
   private final NodeStats stats;
   private final RequestLimiter limiter;
   private final PeerByteBudget budget;
-  private final AdaptiveTimeout adaptiveTimeout;
+  private final AdaptiveTimeout readTimeout;
+
+  /** Fast reads would hide that all disks are slow, and each write would then cause hints. */
+  private final AdaptiveTimeout writeTimeout;
+
   private final Map<Long, Running<A>> running = new HashMap<>();
 
   /** The last actor that ended a request is the next to begin one. */
@@ -72,6 +81,9 @@ public final class RunningRequests<A> {
   private volatile ReplicaRouter router;
   private long lastRequest;
 
+  /** Present once the node stops. */
+  private Optional<Runnable> whenDrained = Optional.empty();
+
   /** No requests, on a node that reaches only itself. */
   public RunningRequests(
       CoordinationSettings settings,
@@ -79,6 +91,7 @@ public final class RunningRequests<A> {
       Clocks clocks,
       RequestActors<A> actors,
       Transport transport,
+      Lateness lateness,
       NodeStats stats) {
     this.settings = settings;
     this.clocks = clocks;
@@ -88,9 +101,13 @@ public final class RunningRequests<A> {
     requestsLimit = limits.requestsInFlightLimit();
     limiter = new RequestLimiter(requestsLimit, limits.bytesInFlightLimit());
     budget = new PeerByteBudget(settings.bytesToPeersLimit(), clocks.wallMillis());
-    adaptiveTimeout = new AdaptiveTimeout(settings.replicaTimeout(), clocks.nanos());
+    readTimeout = new AdaptiveTimeout(settings.replicaTimeout(), clocks.nanos());
+    writeTimeout = new AdaptiveTimeout(settings.replicaTimeout(), clocks.nanos());
+    // The actors may have restarted, after they announced a stop.
+    lateness.onStarted(settings.self());
     Reach alone = Reach.of(Set.of(settings.self()));
-    router = new ReplicaRouter(settings, alone, transport, budget, stats);
+    router =
+        new ReplicaRouter(settings, alone, transport, budget, stats, lateness, new HedgeBudget());
   }
 
   public void onRead(Coordinators.Read read) {
@@ -109,10 +126,7 @@ public final class RunningRequests<A> {
             router,
             read.trace(),
             read.startNanos());
-    begin(
-        request,
-        adaptiveTimeout.begin(),
-        host -> new ReadCoordinator(host, request, plan, callback));
+    begin(request, readTimeout.begin(), host -> new ReadCoordinator(host, request, plan, callback));
   }
 
   private ReadPlan withAgeOfToken(ReadPlan plan) {
@@ -129,7 +143,7 @@ public final class RunningRequests<A> {
       write.callback().accept(new WriteOutcome.Refused(wrongTime.get()));
       return;
     }
-    Reach reach = router.reach();
+    Reach reach = router.reachFor(Work.WRITE);
     WritePlan plan = clocks.identities().identify(write.plan()).within(reach.reachable());
     NodeId self = settings.self();
     List<NodeId> candidates =
@@ -143,7 +157,8 @@ public final class RunningRequests<A> {
     admit(
         plan,
         candidates,
-        timeoutsOfClient(write.timeout()),
+        RequestTimeouts.ofClient(
+            write.timeout(), writeTimeout.covering(STEPS_OF_WRITE), nowMillis()),
         write.trace(),
         write.callback(),
         write.startNanos());
@@ -158,8 +173,10 @@ public final class RunningRequests<A> {
   public void onForwardedWrite(ForwardedWrite write) {
     NodeId self = settings.self();
     Transport transport = router.transport();
-    if (clockGuard.rejects(write.plan().payload())) {
-      var refused = new WriteOutcome.Refused(ClockGuard.DISPUTED);
+    if (whenDrained.isPresent() || clockGuard.rejects(write.plan().payload())) {
+      var refused =
+          new WriteOutcome.Refused(
+              whenDrained.isPresent() ? Refusal.STOPPING : ClockGuard.DISPUTED);
       transport.answer(write, new WriteAnswered(write.request(), self, refused));
       return;
     }
@@ -167,7 +184,8 @@ public final class RunningRequests<A> {
     admit(
         isFromEarlierVersion ? clocks.identities().identify(write.plan()) : write.plan(),
         CoordinatorChoice.ofForwarded(write.plan(), self),
-        RequestTimeouts.ofForwarded(write.deadlineMillis(), adaptiveTimeout.current(), nowMillis()),
+        RequestTimeouts.ofForwarded(
+            write.deadlineMillis(), writeTimeout.covering(STEPS_OF_WRITE), nowMillis()),
         Trace.NONE,
         outcome -> {
           WriteOutcome readable = isFromEarlierVersion ? outcome.forEarlierVersion() : outcome;
@@ -189,11 +207,22 @@ public final class RunningRequests<A> {
             run.startNanos());
     begin(
         request,
-        adaptiveTimeout.none(),
+        readTimeout.none(),
         host -> run.coordinator().apply(host, new RequestScope(request, () -> router)));
   }
 
+  /**
+   * Rejects further forwarded writes, so that their origins ask the next candidate.
+   *
+   * @param drained runs when no request is left, perhaps again later
+   */
+  public void onStop(Runnable drained) {
+    whenDrained = Optional.of(drained);
+    if (running.isEmpty()) drained.run();
+  }
+
   public void onReplied(VnodeProtocol.Reply reply) {
+    router.lateness().onResponse(reply.from(), reply.request());
     deliver(reply.from(), reply.request(), new RequestEvent.Replied(reply));
   }
 
@@ -206,6 +235,7 @@ public final class RunningRequests<A> {
     if (ended == null) return;
     if (idle.size() < MAX_IDLE) idle.push(ended.actor());
     else actors.stop(ended.actor());
+    if (running.isEmpty()) whenDrained.ifPresent(Runnable::run);
   }
 
   /** An actor has stopped. If it failed, it has not released its permit. */
@@ -218,9 +248,14 @@ public final class RunningRequests<A> {
     }
   }
 
-  /** The process of a peer has ended, so it acknowledges nothing any more. */
+  /**
+   * The process of a peer has ended, so it acknowledges nothing any more. The next one may run
+   * already.
+   */
   public void onPeerEnded(NodeId peer) {
     budget.removePeer(peer);
+    router.lateness().onLost(peer);
+    router.lateness().onStarted(peer);
   }
 
   /**
@@ -230,8 +265,10 @@ public final class RunningRequests<A> {
    */
   public void onPeersChanged(Reach reach, Transport transport) {
     Reach before = router.reach();
-    router = new ReplicaRouter(settings, reach, transport, budget, stats);
+
+    router = router.with(reach, transport);
     for (NodeId node : before.reachable()) {
+      if (!reach.contains(node)) router.lateness().onLost(node);
       if (reach.suspects(node)) tellAll(new RequestEvent.NodeSuspected(node));
       else if (!reach.contains(node)) tellAll(new RequestEvent.NodeLost(node));
     }
@@ -258,7 +295,7 @@ public final class RunningRequests<A> {
         new AdmittedRequest(++lastRequest, timeouts, permit.get(), router, trace, startNanos);
     begin(
         request,
-        adaptiveTimeout.begin(),
+        writeTimeout.begin(),
         host ->
             new WriteCoordinator(host, request, plan, candidates, clocks.identities(), callback));
   }
@@ -281,6 +318,7 @@ public final class RunningRequests<A> {
       AdmittedRequest request,
       AdaptiveTimeout.Measurement measurement,
       Function<RequestHost, Coordinator> coordinator) {
+    router.hedges().onRequest();
     A actor = idle.isEmpty() ? actors.start() : idle.pop();
     running.put(request.number(), new Running<>(actor, request.permit(), measurement));
     actors.tell(actor, new RequestEvent.Begin(request.number(), coordinator));
@@ -290,7 +328,7 @@ public final class RunningRequests<A> {
     budget.release(from, number);
     Running<A> request = running.get(RequestScope.requestOf(number));
     if (request == null) return;
-    request.measurement().stop();
+    if (RequestScope.phaseOf(number) == 0) request.measurement().stop();
     actors.tell(request.actor(), response);
   }
 
@@ -307,7 +345,7 @@ public final class RunningRequests<A> {
   }
 
   private RequestTimeouts timeoutsOfClient(Duration timeout) {
-    return RequestTimeouts.ofClient(timeout, adaptiveTimeout.current(), nowMillis());
+    return RequestTimeouts.ofClient(timeout, readTimeout.current(), nowMillis());
   }
 
   private long nowMillis() {

@@ -20,6 +20,9 @@ public interface Transport {
   /** Responds to the sender of a forwarded write. */
   void answer(CoordinationProtocol.ForwardedWrite write, CoordinationProtocol.WriteAnswered answer);
 
+  /** Whether a peer that may run lacks {@link io.gramme.core.model.Feature#ANY_COORDINATOR}. */
+  boolean hasEarlierVersion();
+
   /** Receives the responses of replicas and hint buffers. */
   ActorRef<VnodeProtocol.Reply> replies();
 

@@ -1,5 +1,6 @@
 package io.gramme.request.coordination.running;
 
+import io.gramme.cluster.liveness.Lateness.Work;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.machine.Step;
@@ -29,6 +30,9 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
 
   private static final String PEER_LIMIT = "the limit of unacknowledged bytes is reached for ";
 
+  /** A response to a probe must not look like one to the write. */
+  private static final int PROBE_PHASE = 1;
+
   private final RequestHost host;
   private final AdmittedRequest request;
   private final List<NodeId> candidates;
@@ -44,6 +48,14 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
   private WritePlan plan;
   private Reach reach;
   private WriteRound round;
+
+  /** What is left of the replica timeout when the awaited candidate is overdue. */
+  private Duration afterOverdue = Duration.ZERO;
+
+  /** The candidate that a hedge has passed over. */
+  private Optional<NodeId> passedOver = Optional.empty();
+
+  private long overtakenBeforeNanos;
 
   /** Whether the deadline has passed, even if its timer is late. */
   private boolean hasDeadlinePassed;
@@ -76,7 +88,7 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
     endsAtNanos = host.nanoTime() + request.timeouts().timeout().toNanos();
     waits = new RequestWaits(router.self(), request.startNanos());
     times = ReplicaTimes.of(request.number(), plan.primaries());
-    reach = router.reach();
+    reach = router.reachFor(Work.WRITE);
   }
 
   @Override
@@ -92,6 +104,10 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
 
   @Override
   public void onReplied(VnodeProtocol.Reply reply) {
+    if (RequestScope.phaseOf(reply.request()) == PROBE_PHASE) {
+      apply(round.onProbed(reply.from()));
+      return;
+    }
     if (trace.isOn()) ExplanationText.replied(trace, reply, plan);
     waits.awaited(reply.from());
     if (reply instanceof VnodeProtocol.Refused refused) {
@@ -116,9 +132,17 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
     NodeId from = answer.from();
     waits.awaited(from);
     WriteOutcome outcome = answer.outcome();
+    if (outcome instanceof WriteOutcome.Written) onWrittenBy(from);
     if (trace.isOn())
       trace.note("answered", from, "as coordinator: " + ExplanationText.outcome(outcome));
     apply(round.onForwardAnswered(from, outcome));
+  }
+
+  /** In a large ring, this node may send no other message that shows a late coordinator. */
+  private void onWrittenBy(NodeId coordinator) {
+    passedOver
+        .filter(it -> !it.equals(coordinator) && host.nanoTime() - overtakenBeforeNanos < 0)
+        .ifPresent(it -> router.lateness().onOvertaken(it, Work.WRITE));
   }
 
   /** A response of the node may be lost, so the wait for it has a limit. */
@@ -141,6 +165,17 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
     waits.awaited(node);
     trace.note("lost", node, ExplanationText.DOWN);
     apply(round.onLost(node));
+  }
+
+  @Override
+  public void onOverdue() {
+    timeOutAfter(afterOverdue);
+    Optional<NodeId> silent = round.replaceable(reach);
+    if (silent.isEmpty() || !router.takeHedge()) return;
+    passedOver = silent;
+    overtakenBeforeNanos = host.nanoTime() + overdueAfter().toNanos() / 2;
+    trace.note("waited", silent.get(), "it takes much longer than the others");
+    apply(round.onTimeout());
   }
 
   @Override
@@ -185,6 +220,24 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
     plan = plan.with(identity);
   }
 
+  /** Every version responds to a read, and it passes the vnode that would create the version. */
+  @Override
+  public void probe(NodeId to) {
+    if (reach.suspects(to)) loseLater(to);
+    waits.awaited(to);
+    router.sendTimed(
+        to,
+        Work.READ,
+        new VnodeProtocol.Get(
+            RequestScope.numberOf(request.number(), PROBE_PHASE),
+            plan.partition(),
+            plan.replicas().stamp(),
+            plan.key(),
+            0,
+            request.deadlineMillis(),
+            transport.replies()));
+  }
+
   @Override
   public void forward(NodeId to) {
     if (!router.hasRoomFor(to, request.number(), plan.payloadBytes(), request.deadlineMillis())) {
@@ -206,8 +259,9 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
 
   @Override
   public void createVersion(Durability durability) {
-    transport.sendToVnode(
+    router.sendTimed(
         router.self(),
+        Work.WRITE,
         new VnodeProtocol.CreateVersion(
             request.number(),
             plan.partition(),
@@ -246,7 +300,8 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
   @Override
   public void replicate(NodeId to, Siblings siblings, Durability durability) {
     if (hasRoomFor(to, siblings, request.deadlineMillis()))
-      sendMerge(to, request.number(), siblings, durability, transport.replies());
+      router.sendTimed(
+          to, Work.WRITE, merge(request.number(), siblings, durability, transport.replies()));
   }
 
   @Override
@@ -267,7 +322,7 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
     long number = -request.number();
     long bytes = siblings.memoryBytes();
     if (!router.hasRoomFor(learner, number, bytes, request.deadlineMillis())) return;
-    sendMerge(learner, number, siblings, durability, router.releasing(bytes));
+    transport.sendToVnode(learner, merge(number, siblings, durability, router.releasing(bytes)));
   }
 
   /**
@@ -281,25 +336,22 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
     return false;
   }
 
-  private void sendMerge(
-      NodeId to,
+  private VnodeProtocol.Merge merge(
       long number,
       Siblings siblings,
       Durability durability,
       ActorRef<VnodeProtocol.Reply> replies) {
-    transport.sendToVnode(
-        to,
-        new VnodeProtocol.Merge(
-            number,
-            plan.partition(),
-            plan.replicas().stamp(),
-            plan.key(),
-            siblings,
-            plan.policy(),
-            VnodeProtocol.MergeCause.WRITE,
-            durability,
-            request.deadlineMillis(),
-            replies));
+    return new VnodeProtocol.Merge(
+        number,
+        plan.partition(),
+        plan.replicas().stamp(),
+        plan.key(),
+        siblings,
+        plan.policy(),
+        VnodeProtocol.MergeCause.WRITE,
+        durability,
+        request.deadlineMillis(),
+        replies);
   }
 
   @Override
@@ -340,9 +392,27 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
     transport.sendToHints(router.self(), new HintProtocol.RequireRepair(primary, plan.partition()));
   }
 
+  /**
+   * The earliest versions would store a second copy as a sibling, so a mixed ring has no hedges.
+   */
   @Override
   public void startTimeout() {
     Duration timeout = request.timeouts().replicaTimeout();
+    boolean canHedge = !transport.hasEarlierVersion() && round.replaceable(reach).isPresent();
+    Duration overdue = canHedge ? overdueAfter() : timeout;
+    if (overdue.compareTo(timeout) >= 0 || overdue.compareTo(timeLeft()) >= 0) {
+      timeOutAfter(timeout);
+      return;
+    }
+    afterOverdue = timeout.minus(overdue);
+    host.startTimer(TIMER, new RequestEvent.Overdue(), overdue);
+  }
+
+  private Duration overdueAfter() {
+    return router.lateness().overdueAfter(Work.WRITE, plan.primaries());
+  }
+
+  private void timeOutAfter(Duration timeout) {
     Duration left = timeLeft();
     boolean endsFirst = !hasDeadlinePassed && left.compareTo(timeout) <= 0;
     if (endsFirst) host.startTimer(TIMER, new RequestEvent.DeadlinePassed(), left);

@@ -15,6 +15,7 @@ import io.gramme.request.coordination.write.WriteRound.Finished;
 import io.gramme.request.coordination.write.WriteRound.Replicating;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * No node has reported that it created the version.
@@ -37,6 +38,21 @@ record Coordinating(
   static Step<WriteRound, WriteEffect> begin(Constants constants, List<NodeId> candidates) {
     return new Coordinating(constants, List.of(), candidates, false, false, false)
         .askNext(new Refusal.NotReady(Refusal.NO_COORDINATOR));
+  }
+
+  /** Asks one of the candidates without a probe. */
+  static Step<WriteRound, WriteEffect> beginAt(
+      NodeId first, Constants constants, List<NodeId> candidates) {
+    return new Coordinating(constants, List.of(), candidates, false, false, false)
+        .ask(first, candidates.stream().filter(it -> !it.equals(first)).toList());
+  }
+
+  @Override
+  public Optional<NodeId> replaceable(Reach reach) {
+    boolean hasNext = !candidates.isEmpty() && constants.isPromptPrimary(candidates.get(0), reach);
+    return hasNext && constants.plan().isRepeatable()
+        ? Optional.of(asked.get(asked.size() - 1))
+        : Optional.empty();
   }
 
   @Override
@@ -169,7 +185,12 @@ record Coordinating(
       return asked.isEmpty() ? Step.to(new Finished(), refusal(ifNone)) : Step.to(timedOut());
     }
     NodeId next = candidates.get(0);
-    List<NodeId> rest = candidates.subList(1, candidates.size());
+    return candidates.size() > 1 && constants.needsProbe(next)
+        ? Probing.begin(constants, candidates)
+        : ask(next, candidates.subList(1, candidates.size()));
+  }
+
+  private Step<WriteRound, WriteEffect> ask(NodeId next, List<NodeId> rest) {
     if (next.equals(constants.self()) && constants.avoidsOwnDisk())
       return with(asked, rest).askNext(new Refusal.DiskError(Refusal.DiskError.Kind.FAILING));
     List<NodeId> allAsked = new ArrayList<>(asked);

@@ -11,6 +11,8 @@ import io.gramme.core.model.NodeId;
 import io.gramme.request.coordination.Reach;
 import io.gramme.request.coordination.WritePlan;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
@@ -39,6 +41,7 @@ public final class CoordinatorChoice {
    *   <li>this node, if it is a primary
    *   <li>the primaries in this node's zone, then the other primaries, in the order of the
    *       preference list
+   *   <li>the late primaries, also if one of these rules names them
    *   <li>the fallbacks, in the same order
    * </ol>
    *
@@ -72,6 +75,7 @@ public final class CoordinatorChoice {
         candidates.add(primary);
       }
     }
+    if (!reach.late().isEmpty()) candidates.sort(Comparator.comparing(reach.late()::contains));
     for (NodeId fallback : plan.fallbacks()) {
       if (isReachable(fallback, self, reach)) candidates.add(fallback);
     }
@@ -120,6 +124,8 @@ public final class CoordinatorChoice {
       return "the primary that responded first to the read of the context";
     if (candidate.equals(self)) return "this node is a primary";
     if (sameZone.contains(candidate)) return "the first primary in this node's zone";
+    if (reach.isPrompt(candidate) && !Collections.disjoint(reach.late(), plan.primaries()))
+      return "the first primary that is not late";
     return "the first reachable primary";
   }
 

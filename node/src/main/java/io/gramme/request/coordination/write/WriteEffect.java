@@ -35,6 +35,19 @@ public sealed interface WriteEffect {
     public void explain(Trace trace, NodeId self) {}
   }
 
+  /** Ask a primary for any response about the key. */
+  record Probe(NodeId to) implements WriteEffect {
+    @Override
+    public void performOn(Shell shell) {
+      shell.probe(to);
+    }
+
+    @Override
+    public void explain(Trace trace, NodeId self) {
+      trace.note("asked", to, "whether it responds, because an increment is sent only once");
+    }
+  }
+
   /** Forward the write to another coordinator. */
   record Forward(NodeId to) implements WriteEffect {
     @Override
@@ -196,6 +209,8 @@ public sealed interface WriteEffect {
    */
   interface Shell {
     void changeIdentity(WriteIdentity identity);
+
+    void probe(NodeId to);
 
     void forward(NodeId to);
 

@@ -15,6 +15,7 @@ import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.request.coordination.WritePlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One write (Dynamo §4.5, §4.6, §5), from the choice of its coordinator until each primary has the
@@ -32,8 +33,9 @@ import java.util.List;
  * none can, a fallback for the first primary. The candidates are tried in order. If one rejects the
  * write, is lost or does not respond in time, the next one is tried. All receive the same {@link
  * WriteIdentity}, so their versions count as one. An increment goes to another candidate only if
- * the first one has rejected it. A candidate that knows a later ring than the plan ends the round:
- * a fallback must not create what the primary rejects.
+ * the first one has rejected it, so {@link Probing} first finds one that responds. A candidate that
+ * knows a later ring than the plan ends the round: a fallback must not create what the primary
+ * rejects.
  */
 public sealed interface WriteRound {
 
@@ -66,6 +68,19 @@ public sealed interface WriteRound {
 
   /** The node to which the write was forwarded returned the outcome. */
   Step<WriteRound, WriteEffect> onForwardAnswered(NodeId from, WriteOutcome outcome);
+
+  /** A candidate has responded to a {@link WriteEffect.Probe}. */
+  default Step<WriteRound, WriteEffect> onProbed(NodeId from) {
+    return Step.to(this);
+  }
+
+  /**
+   * The candidate that the round waits for, if a timeout would lead to a prompt primary. Such a
+   * timeout can come early, because it causes no hint.
+   */
+  default Optional<NodeId> replaceable(Reach reach) {
+    return Optional.empty();
+  }
 
   /** The timeout that {@link WriteEffect.StartTimeout} started has passed. */
   Step<WriteRound, WriteEffect> onTimeout();
@@ -107,6 +122,15 @@ public sealed interface WriteRound {
     /** After an attempt on a failing disk, no other node could repeat an increment. */
     boolean avoidsOwnDisk() {
       return hasFailingDisk && !plan.isRepeatable();
+    }
+
+    boolean isPromptPrimary(NodeId node, Reach reach) {
+      return reach.isPrompt(node) && plan.primaries().contains(node);
+    }
+
+    /** Whether a candidate must respond before it receives the write, if there is another one. */
+    boolean needsProbe(NodeId node) {
+      return !plan.isRepeatable() && !node.equals(self) && plan.primaries().contains(node);
     }
 
     WriteEffect createVersion() {
@@ -260,7 +284,8 @@ public sealed interface WriteRound {
    * Ignores responses that do not concern a state: they may be repeated, late, or belong to another
    * attempt.
    */
-  sealed interface IgnoresInput extends WriteRound permits Coordinating, Replication, Finished {
+  sealed interface IgnoresInput extends WriteRound
+      permits Coordinating, Probing, Replication, Finished {
 
     @Override
     default Step<WriteRound, WriteEffect> onVersionCreated(Siblings siblings, Reach reach) {

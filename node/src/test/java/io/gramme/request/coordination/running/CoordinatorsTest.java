@@ -3,6 +3,7 @@ package io.gramme.request.coordination.running;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.gramme.cluster.liveness.Lateness;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.config.NodeSettings;
 import io.gramme.core.causality.Dot;
@@ -45,6 +46,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.FishingOutcomes;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
@@ -103,7 +105,8 @@ class CoordinatorsTest {
                 new RecordRules(20, 5, 1_000),
                 SETTINGS,
                 Duration.ofMinutes(10),
-                () -> false)));
+                () -> false,
+                new Lateness(() -> 0))));
   }
 
   @Test
@@ -247,6 +250,22 @@ class CoordinatorsTest {
     assertThat(answer.request()).isEqualTo(99);
     assertThat(answer.from()).isEqualTo(ANN);
     assertThat(answer.outcome()).isInstanceOf(WriteOutcome.Written.class);
+  }
+
+  @Test
+  void completesForwardedWriteDuringStopAndRejectsNext() {
+    forward(writePlan(1, ANN));
+    CreateVersion create = vnodes.expectMessageClass(CreateVersion.class);
+    CompletableFuture<Void> drained = new CompletableFuture<>();
+    coordinators.tell(new Coordinators.Stop(drained));
+    forward(writePlan(1, ANN));
+    assertThat(forwarder.receiveMessage().outcome())
+        .isEqualTo(new WriteOutcome.Refused(Refusal.STOPPING));
+    assertThat(drained).isNotDone();
+
+    create.replyTo().tell(new VersionCreated(create.request(), ANN, MILK));
+    assertThat(forwarder.receiveMessage().outcome()).isInstanceOf(WriteOutcome.Written.class);
+    assertThat(drained).succeedsWithin(LONG);
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.gramme.request.coordination.running;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.gramme.cluster.liveness.Lateness;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Dot;
 import io.gramme.core.causality.HybridClock;
@@ -355,10 +356,13 @@ class ExplanationTest {
             Map.of(ANN, hints.ref(), DAN, hints.ref()),
             Map.of(BOB, others.ref()),
             Set.of(),
+            false,
             kit.<VnodeProtocol.Reply>createTestProbe().ref(),
             kit.system().ignoreRef(),
             kit.<CoordinationProtocol.WriteAnswered>createTestProbe().ref()),
         new PeerByteBudget(1 << 20, () -> 0),
-        stats);
+        stats,
+        new Lateness(() -> 0),
+        new HedgeBudget());
   }
 }

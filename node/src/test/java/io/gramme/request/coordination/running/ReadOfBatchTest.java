@@ -10,6 +10,7 @@ import static io.gramme.request.coordination.read.ReadRoundFixture.OLD;
 import static io.gramme.request.coordination.read.ReadRoundFixture.REPLICAS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.cluster.liveness.Lateness;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
@@ -53,7 +54,7 @@ class ReadOfBatchTest implements RequestHost {
   private static final ReplicationPolicy POLICY =
       new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS);
 
-  private final ReplicaSpeeds speeds = new ReplicaSpeeds(ANN);
+  private final Lateness lateness = new Lateness(this::nanoTime);
   private final List<NodeId> asked = new ArrayList<>();
   private final List<NodeId> repaired = new ArrayList<>();
   private final List<ReadOutcome> outcomes = new ArrayList<>();
@@ -150,25 +151,23 @@ class ReadOfBatchTest implements RequestHost {
   }
 
   @Test
-  void waitsForPausedReplicaOnceInASecond() {
+  void waitsForPausedReplicaOnce() {
     begin(plan());
     answer(ANN, NEW);
     awaitTimer();
-    assertThat(nowMillis).isEqualTo(50);
+    assertThat(nowMillis).isEqualTo(75);
     answer(CAT, NEW);
     assertThat(returned()).isEqualTo(NEW);
 
     nowMillis += 999;
     assertThat(begin(plan())).containsExactly(ANN, CAT);
-    nowMillis++;
-    assertThat(begin(plan())).containsExactly(ANN, BOB);
   }
 
   @Test
   void keepsDeadlineAndAsksAllWhileTooManyAreLate() {
     begin(plan());
     awaitTimer();
-    assertThat(speeds.fastest(REPLICAS, nanoTime())).containsExactly(CAT);
+
     assertThat(AskingQuorum.select(plan(), Reach.of(reachable), List.of(CAT))).isEmpty();
     awaitTimer();
     assertThat(nowMillis).isEqualTo(300);
@@ -264,13 +263,15 @@ class ReadOfBatchTest implements RequestHost {
             TIMEOUT,
             () -> false),
         Reach.of(reachable),
-        new ActorTransport(vnodes, Map.of(), Map.of(), Set.of(), replies, replies, answers),
+        new ActorTransport(vnodes, Map.of(), Map.of(), Set.of(), false, replies, replies, answers),
         new PeerByteBudget(1 << 20, () -> 0),
         new NodeStats(0),
-        speeds);
+        lateness,
+        new HedgeBudget());
   }
 
   private void answer(NodeId from, Siblings found) {
+    lateness.onResponse(from, 1);
     read.onReplied(new KeyRead(1, from, found, POLICY, true));
   }
 

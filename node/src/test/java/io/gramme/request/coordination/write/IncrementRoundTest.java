@@ -40,7 +40,7 @@ class IncrementRoundTest {
 
   @Test
   void triesNextCandidateAfterRejection() {
-    step = step.next().onRefused(ANN, Reason.OVERLOADED);
+    step = step.next().onRefused(ANN, Reason.OVERLOADED).next().onProbed(BOB);
     assertThat(step.effects()).contains(new Forward(BOB));
     var refused = new WriteOutcome.Refused(new Refusal.Overloaded("busy"));
     step = step.next().onForwardAnswered(BOB, refused);
@@ -49,7 +49,7 @@ class IncrementRoundTest {
 
   @Test
   void triesNextCandidateWhenDiskIsFull() {
-    step = step.next().onRefused(ANN, Reason.DISK_FULL);
+    step = step.next().onRefused(ANN, Reason.DISK_FULL).next().onProbed(BOB);
     assertThat(step.effects()).contains(new Forward(BOB));
   }
 
@@ -75,7 +75,7 @@ class IncrementRoundTest {
 
   @Test
   void reportsUnknownOutcomeWhenCandidateIsLost() {
-    step = step.next().onRefused(ANN, Reason.OVERLOADED);
+    step = step.next().onRefused(ANN, Reason.OVERLOADED).next().onProbed(BOB);
     assertThat(step.next().onLost(CAT).effects()).isEmpty();
     assertThat(step.next().onSuspected(BOB).effects()).isEmpty();
     step = step.next().onLost(BOB);
@@ -84,12 +84,36 @@ class IncrementRoundTest {
 
   @Test
   void waitsForSlowCandidate() {
-    step = step.next().onRefused(ANN, Reason.OVERLOADED);
+    step = step.next().onRefused(ANN, Reason.OVERLOADED).next().onProbed(BOB);
     step = step.next().onTimeout();
     assertThat(step.effects()).isEmpty();
     step = step.next().onDeadline();
     assertThat(step.effects())
         .containsExactly(new Reply(new WriteOutcome.Refused(new Refusal.TimedOut())));
+  }
+
+  @Test
+  void goesOnlyToFirstCandidateThatResponds() {
+    step = WriteRound.begin(plan(), ANN, RULES, List.of(BOB, CAT));
+    assertThat(step.effects())
+        .containsExactly(new WriteEffect.Probe(BOB), new WriteEffect.StartTimeout());
+    step = step.next().onTimeout();
+    assertThat(step.effects()).contains(new WriteEffect.Probe(CAT));
+
+    step = step.next().onProbed(CAT);
+    assertThat(step.effects()).contains(new Forward(CAT));
+    assertThat(step.next().onProbed(BOB).effects()).isEmpty();
+    assertThat(step.next().onProbed(CAT).effects()).isEmpty();
+  }
+
+  @Test
+  void hasWrittenNothingWhenNoCandidateResponds() {
+    WriteRound both =
+        WriteRound.begin(plan(), ANN, RULES, List.of(BOB, CAT)).next().onSuspected(BOB).next();
+    var unwritten =
+        new Reply(new WriteOutcome.Refused(new Refusal.NotReady(Refusal.NO_COORDINATOR)));
+    assertThat(both.onDeadline().effects()).containsExactly(unwritten);
+    assertThat(both.onLost(CAT).next().onLost(BOB).effects()).containsExactly(unwritten);
   }
 
   private static WritePlan plan() {

@@ -122,6 +122,11 @@ final class SimulatedWrite implements WriteEffect.Shell {
   }
 
   @Override
+  public void probe(NodeId to) {
+    throw new AssertionError("only an increment needs a probe");
+  }
+
+  @Override
   public void forward(NodeId to) {
     assertThat(isForwarded).as("a write is forwarded at most once").isFalse();
     attempted.add(to);

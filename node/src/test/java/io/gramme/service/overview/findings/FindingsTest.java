@@ -66,6 +66,17 @@ class FindingsTest {
   }
 
   @Test
+  void namesLateMemberAndTheLikelyCause() {
+    Problem disk = reported("late", Map.of("bob", "write"));
+    assertThat(disk.kind()).isEqualTo("member_late");
+    assertThat(disk.members()).containsExactly("bob");
+    assertThat(disk.text())
+        .isEqualTo("bob writes much more slowly than the other members, as measured by cat.");
+    assertThat(disk.advice()).contains("its disk");
+    assertThat(reported("late", Map.of("bob", "read")).advice()).contains("its network");
+  }
+
+  @Test
   void describesUnreachableMember() {
     Problem problem =
         only(cluster(ONE_DOWN, ANN, BOB, member("cat", Condition.UNREACHABLE, 1_579, Map.of())));
