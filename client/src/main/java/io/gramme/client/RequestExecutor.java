@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 final class RequestExecutor {
 
   private static final int MAX_HEDGES_IN_FLIGHT = 64;
+  private static final String LATE_HEADER = "x-gramme-late";
   private static final String INTERRUPTED = "the waiting thread was interrupted";
 
   /** In a fast ring, a hedge costs more than the few milliseconds that it can save. */
@@ -79,7 +80,7 @@ final class RequestExecutor {
     return new Operation(prepared, routeTo(location, prepared), isHedged);
   }
 
-  /** Any other node would forward the write of a consistent key to its first primary. */
+  /** The writes of a consistent key go to its first primary, so that they cause no duels. */
   private Route routeTo(KeyLocation location, PreparedRequest prepared) {
     boolean isClientDriven = settings.coordination() == Coordination.CLIENT_DRIVEN;
     RingView view = isClientDriven ? ring.view() : RingView.UNKNOWN;
@@ -162,6 +163,13 @@ final class RequestExecutor {
     Set<Endpoint> last = suspects.at(now, prepared.isRepeatable());
     int turn = Route.turn(firstTurn, Thread.currentThread().getId(), now);
     return Route.of(preferenceList, replicas, settings.seeds(), turn, last);
+  }
+
+  private void onLate(String ids) {
+    for (String id : ids.split(",", -1)) {
+      Endpoint address = ring.view().addresses().get(id);
+      if (address != null) suspects.late(address, System.nanoTime());
+    }
   }
 
   /** One request with its retries. */
@@ -300,6 +308,7 @@ final class RequestExecutor {
         else if (!response.isUnavailable()) suspects.succeeded(node);
         Optional<String> epoch = response.header(RingRefresher.EPOCH_HEADER);
         if (epoch.isPresent()) ring.onEpoch(node, epoch.get());
+        response.header(LATE_HEADER).ifPresent(RequestExecutor.this::onLate);
         return Outcome.of(node, response);
       } catch (IOException e) {
         if (!deadline.isCancelled()) suspects.failed(node, System.nanoTime());

@@ -143,9 +143,12 @@ final class RingDocument {
     for (List<String> ids : lists)
       addresses.add(known.computeIfAbsent(ids, list -> addresses(list, members, isHttps)));
     Map<Endpoint, String> recipients = new HashMap<>();
-    for (Member each : nodes)
+    Map<String, Endpoint> byId = new HashMap<>();
+    for (Member each : nodes) {
       each.endpoint(isHttps).ifPresent(address -> recipients.put(address, each.recipient()));
-    return new RingView(epoch, replicas, addresses, recipients);
+      each.endpoint(isHttps).ifPresent(address -> byId.put(each.id(), address));
+    }
+    return new RingView(epoch, replicas, addresses, recipients, byId);
   }
 
   /**

@@ -12,12 +12,17 @@ import java.util.Map;
  * @param preference the HTTP addresses of all members for each partition, the owner first; empty
  *     before the first read, and if the client does not reach these addresses
  * @param recipients what a request to each address names; an empty text for an earlier version
+ * @param addresses the address of each member, by its id
  */
 record RingView(
-    long epoch, int replicas, List<List<Endpoint>> preference, Map<Endpoint, String> recipients) {
+    long epoch,
+    int replicas,
+    List<List<Endpoint>> preference,
+    Map<Endpoint, String> recipients,
+    Map<String, Endpoint> addresses) {
 
   /** The value before the first read. */
-  static final RingView UNKNOWN = new RingView(0, 1, List.of(), Map.of());
+  static final RingView UNKNOWN = new RingView(0, 1, List.of(), Map.of(), Map.of());
 
   RingView {
     preference = List.copyOf(preference);
@@ -25,7 +30,7 @@ record RingView(
 
   /** This ring for a client that only uses its seeds. */
   RingView withoutRoutes() {
-    return new RingView(epoch, replicas, List.of(), recipients);
+    return new RingView(epoch, replicas, List.of(), recipients, addresses);
   }
 
   /** Whether the ring is still unknown. */

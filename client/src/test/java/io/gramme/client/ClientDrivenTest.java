@@ -89,6 +89,19 @@ class ClientDrivenTest {
   }
 
   @Test
+  void avoidsOwnerThatTheRingNamesAsLate() {
+    seed.setRing(ring(1, 1, ann, bob));
+    for (FakeNode each : new FakeNode[] {ann, bob})
+      each.answering(
+          FakeNode.DONE.with("X-Gramme-Late", "unknown,n" + ann.address().replace(':', '-')));
+    try (GrammeClient client = client()) {
+      client.refreshRing().join();
+      for (int i = 0; i < 40; i++) client.bucket("notes", Codec.text()).put("k" + i, "bread");
+      assertThat(ann.asked).hasSizeLessThan(5);
+    }
+  }
+
+  @Test
   void usesSeedsWithoutRing() {
     try (GrammeClient client = client()) {
       assertThat(client.refreshRing().join()).isZero();
