@@ -87,7 +87,7 @@ public final class ConsensusRequests {
   private void onForward(Forward forward) {
     ConsensusPlan plan = forward.plan();
     if (isStopping) {
-      reject(forward, Refusal.STOPPING);
+      reject(forward, new Refusal.NotReady(Refusal.STOPPING));
     } else if (isTimeDisputed()) {
       reject(forward, DISPUTED);
     } else if (node.host().replicas(plan.partition(), plan.replicas()).isEmpty()) {

@@ -16,8 +16,8 @@ public sealed interface Refusal {
   /** Nodes exchange this text, and released clients recognize its first words. */
   String NO_COORDINATOR = "no node that may coordinate writes of this key can be reached";
 
-  /** The response to a request that is forwarded to a node which stops. */
-  Refusal STOPPING = new NotReady("the node stops");
+  /** Why a node that stops is {@link NotReady} for a forwarded request. */
+  String STOPPING = "the node stops";
 
   /**
    * Too few replicas answered in time, or too few can still answer. Some replicas may have stored

@@ -176,7 +176,9 @@ public final class RunningRequests<A> {
     if (whenDrained.isPresent() || clockGuard.rejects(write.plan().payload())) {
       var refused =
           new WriteOutcome.Refused(
-              whenDrained.isPresent() ? Refusal.STOPPING : ClockGuard.DISPUTED);
+              whenDrained.isPresent()
+                  ? new Refusal.NotReady(Refusal.STOPPING)
+                  : ClockGuard.DISPUTED);
       transport.answer(write, new WriteAnswered(write.request(), self, refused));
       return;
     }

@@ -260,7 +260,7 @@ class CoordinatorsTest {
     coordinators.tell(new Coordinators.Stop(drained));
     forward(writePlan(1, ANN));
     assertThat(forwarder.receiveMessage().outcome())
-        .isEqualTo(new WriteOutcome.Refused(Refusal.STOPPING));
+        .isEqualTo(new WriteOutcome.Refused(new Refusal.NotReady(Refusal.STOPPING)));
     assertThat(drained).isNotDone();
 
     create.replyTo().tell(new VersionCreated(create.request(), ANN, MILK));
