@@ -76,8 +76,17 @@ class FiveNodesTest {
     assertThat(created.status()).as("%s", created).isEqualTo(204);
     IndexedKeys indexed = IndexedKeys.write("indexed-paused", paused.client());
     indexed.change(paused.client());
+    try (Overwrites warmUp = new Overwrites("late", JVMS.all())) {
+      warmUp.run("warm-");
+    }
+    // A client would avoid a node that was slow in the warm-up, and leave nothing in its sockets.
+    Waiting.that("no member is late")
+        .until(
+            () ->
+                JVMS.clients().stream()
+                    .allMatch(
+                        it -> it.send(it.request("/ping")).header("X-Gramme-Late").isEmpty()));
     try (Overwrites overwrites = new Overwrites("late", JVMS.all())) {
-      overwrites.run("warm-");
       long retries = overwrites.retries();
       paused.pause();
       overwrites.run("paused-");

@@ -151,7 +151,7 @@ class ReadOfBatchTest implements RequestHost {
   }
 
   @Test
-  void waitsForPausedReplicaOnce() {
+  void omitsPausedReplicaWhileItIsLate() {
     begin(plan());
     answer(ANN, NEW);
     awaitTimer();
@@ -161,10 +161,21 @@ class ReadOfBatchTest implements RequestHost {
 
     nowMillis += 999;
     assertThat(begin(plan())).containsExactly(ANN, CAT);
+    answer(ANN, NEW);
+    answer(CAT, NEW);
+    nowMillis += 3_000;
+    assertThat(begin(plan())).containsExactly(ANN, BOB);
   }
 
   @Test
-  void keepsDeadlineAndAsksAllWhileTooManyAreLate() {
+  void asksAllWhileTooManyAreLate() {
+    lateness.onStopping(ANN);
+    lateness.onStopping(BOB);
+    assertThat(begin(plan())).containsExactly(ANN, BOB, CAT);
+  }
+
+  @Test
+  void keepsDeadlineAfterQuorumIsOverdue() {
     begin(plan());
     awaitTimer();
 
