@@ -145,8 +145,10 @@ final class RingDocument {
     Map<Endpoint, String> recipients = new HashMap<>();
     Map<String, Endpoint> byId = new HashMap<>();
     for (Member each : nodes) {
-      each.endpoint(isHttps).ifPresent(address -> recipients.put(address, each.recipient()));
-      each.endpoint(isHttps).ifPresent(address -> byId.put(each.id(), address));
+      Optional<Endpoint> address = each.endpoint(isHttps);
+      if (address.isEmpty()) continue;
+      recipients.put(address.get(), each.recipient());
+      byId.put(each.id(), address.get());
     }
     return new RingView(epoch, replicas, addresses, recipients, byId);
   }

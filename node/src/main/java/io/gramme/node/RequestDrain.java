@@ -10,8 +10,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
- * Makes an orderly stop invisible at the other nodes. They stop to forward requests, and those that
- * this node has accepted end first: their outcome would be unknown to their clients.
+ * Announces an orderly stop to the other nodes. They stop to forward requests, and those that this
+ * node has accepted end first: their outcome would be unknown to their clients.
  */
 final class RequestDrain {
   private static final long MAX_SECONDS = 2;

@@ -208,7 +208,7 @@ public final class Lateness {
               || node.of(Work.READ).isLate(now)
               || now < node.avoidedUntil) late.add(id);
         });
-    return new Verdict(late.isEmpty() ? Set.of() : Set.copyOf(late), limit);
+    return new Verdict(Set.copyOf(late), limit);
   }
 
   /** Neither a minority nor the slower of two nodes has an effect on it. */

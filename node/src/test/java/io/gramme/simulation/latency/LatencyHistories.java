@@ -9,7 +9,7 @@ import io.gramme.simulation.World;
 import java.util.List;
 import java.util.Set;
 
-/** Histories of five members with the default settings, under a steady load. */
+/** Histories of five members with the default limits of consensus, under a steady load. */
 public final class LatencyHistories implements Histories {
   @Override
   public World world(long seed, PlantedFault fault) {

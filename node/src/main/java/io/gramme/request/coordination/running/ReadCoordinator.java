@@ -177,7 +177,6 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
   @Override
   public void onOverdue() {
     afterQuorum.ifPresent(this::timeOutAfter);
-    afterQuorum = Optional.empty();
     if (round instanceof AskingQuorum asking) apply(asking.onOverdue());
     if (!(round instanceof ReadRound.Gathering gathering)) return;
     Step<ReadRound, ReadEffect> hedged = gathering.onOverdue();
