@@ -1,10 +1,13 @@
 package io.gramme.config;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +29,20 @@ class PlatformConfigTest {
     assertThatThrownBy(() -> check(settings))
         .isInstanceOf(SettingRefusedException.class)
         .hasMessage(message);
+  }
+
+  /** Pekko needs quadratic time for them, while the requests of all members wait. */
+  @Test
+  void aJoinCopiesFewSettings() {
+    List<String> hidden =
+        DEFAULTS.getStringList(
+            "pekko.cluster.configuration-compatibility-check.sensitive-config-paths.gramme");
+    assertThat(
+            DEFAULTS.entrySet().stream()
+                .map(Map.Entry::getKey)
+                .filter(key -> hidden.stream().noneMatch(key::startsWith)))
+        .contains("pekko.cluster.downing-provider-class")
+        .hasSizeLessThan(150);
   }
 
   @Test
