@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Decides how a node joins a Pekko cluster, creates one, or leaves one for a larger one.
@@ -20,6 +21,8 @@ import java.util.Optional;
  *    │ └─┬─restart: its address is taken────────────┘                  │
  *    └───┴─────────restart: a larger cluster exists────────────────────┘
  * </pre>
+ *
+ * <p>Each way to Inside passes {@link Admitted}, also a join that succeeds after its timeout.
  *
  * <p>There are no seed nodes. A seed node that restarts during a network partition would create a
  * second cluster, and the two could never merge. Two clusters can still arise when a majority
@@ -40,7 +43,8 @@ public sealed interface Bootstrap {
    * @param answers of the other members of the ring
    * @param ringSize the number of members of the ring, with this node; 0 while this node must stay
    *     out of clusters
-   * @param isMember whether this node is a member of its Pekko cluster
+   * @param members the addresses in the Pekko cluster of this node, with its own; empty if it is in
+   *     none
    * @param clusterSize the number of reachable members of that cluster, with this node
    * @param address of this node's actors
    * @param nowMillis by a monotonic clock
@@ -48,10 +52,13 @@ public sealed interface Bootstrap {
   record ProbeResults(
       Collection<ProbeAnswer> answers,
       int ringSize,
-      boolean isMember,
+      Set<String> members,
       int clusterSize,
       String address,
       long nowMillis) {
+    boolean isMember() {
+      return !members.isEmpty();
+    }
 
     /**
      * Whether a cluster still has a member with this node's address, from an earlier start. The
@@ -66,7 +73,7 @@ public sealed interface Bootstrap {
      * then report each change, and no search is necessary.
      */
     boolean isWhole(String clusterId) {
-      return isMember
+      return isMember()
           && ringSize > 0
           && clusterSize >= ringSize
           && answers.stream().allMatch(answer -> answer.clusterId().equals(clusterId));
@@ -101,8 +108,7 @@ public sealed interface Bootstrap {
 
     @Override
     public Step<Bootstrap, Effect> onProbes(ProbeResults results) {
-      // A join has succeeded after its timeout, in a cluster whose id is unknown.
-      if (results.isMember()) return Step.to(outside(self), new RestartActorSystem());
+      if (results.isMember()) return new Admitted(self, 0).onProbes(results);
       if (results.ringSize() == 0) return Step.to(outside(self));
       Optional<ProbeAnswer> greatest =
           results.answers().stream().filter(ProbeAnswer::isInCluster).max(LARGEST_CLUSTER_LAST);
@@ -146,13 +152,40 @@ public sealed interface Bootstrap {
 
     @Override
     public Step<Bootstrap, Effect> onProbes(ProbeResults results) {
-      if (results.isMember()) return Step.to(new Inside(self, clusterId, 0));
+      if (results.isMember()) return new Admitted(self, 0).onProbes(results);
       long took = results.nowMillis() - sinceMillis;
       long timeout = self.joinTimeout().toMillis();
       // After a restart, the actor system has another port.
       if (results.isAddressTaken() && took > timeout / 2)
         return Step.to(outside(self), new RestartActorSystem());
       return Step.to(took > timeout ? outside(self) : this);
+    }
+  }
+
+  /**
+   * In a cluster whose id is unknown. Pekko accepts the response to any earlier join, however late,
+   * so only another member can tell the id. A node that is the only member has created its cluster.
+   *
+   * @param rounds the number of rounds in which no member has told it
+   */
+  record Admitted(Self self, int rounds) implements Bootstrap {
+    /** The other members may have ended, and no node joins a cluster without an id. */
+    static final int ROUNDS_BEFORE_RESTART = 20;
+
+    @Override
+    public Step<Bootstrap, Effect> onProbes(ProbeResults results) {
+      if (results.members().size() == 1) return Step.to(new Inside(self, self.freshClusterId(), 0));
+      for (ProbeAnswer peer : results.answers())
+        if (peer.isInCluster() && results.members().contains(peer.address()))
+          return Step.to(new Inside(self, peer.clusterId(), 0));
+      return rounds < ROUNDS_BEFORE_RESTART
+          ? Step.to(new Admitted(self, rounds + 1))
+          : Step.to(outside(self), new RestartActorSystem());
+    }
+
+    @Override
+    public String clusterId() {
+      return "";
     }
   }
 

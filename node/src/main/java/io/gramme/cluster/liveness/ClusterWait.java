@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * Decides when a node has waited long enough for its Pekko cluster to report that it is ready. A
  * node restarts its actor system, and serves nothing meanwhile, if it is in the lesser of two
- * clusters or if its join succeeds too late.
+ * clusters.
  *
  * <p>No node is ready while a peer responds from a cluster that the node is not in.
  *

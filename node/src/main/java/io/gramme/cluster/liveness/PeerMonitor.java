@@ -239,7 +239,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
         new Bootstrap.ProbeResults(
             peerTable.ofParticipants(answers),
             peerTable.ringSize(),
-            cluster.isMember(),
+            cluster.members(),
             cluster.size(),
             cluster.address(),
             now());

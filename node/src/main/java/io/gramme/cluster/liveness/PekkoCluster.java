@@ -45,6 +45,17 @@ final class PekkoCluster {
     return isPresent(cluster.selfMember().status());
   }
 
+  /** The addresses of all members, in any state; empty unless this node is one. */
+  Set<String> members() {
+    if (!isMember()) return Set.of();
+    // The events of a join arrive one by one, so this node's own can precede those of the others.
+    CurrentClusterState state = cluster.state();
+    if (state.getLeader() == null) return Set.of();
+    Set<String> addresses = new HashSet<>(Set.of(address()));
+    for (Member member : state.getMembers()) addresses.add(member.address().toString());
+    return addresses;
+  }
+
   /** Whether the actor system with a unique id is a present member, and that of a start. */
   boolean contains(NodeStart start, long uid) {
     for (Member member : cluster.state().getMembers()) {

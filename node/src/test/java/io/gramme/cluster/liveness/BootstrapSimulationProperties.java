@@ -68,6 +68,7 @@ class BootstrapSimulationProperties {
 
   /** An actual Pekko cluster, independent of what the nodes assume. */
   private static final class PekkoCluster {
+    final Set<String> members = new HashSet<>();
     final Set<String> firstMembers = new HashSet<>();
   }
 
@@ -148,6 +149,7 @@ class BootstrapSimulationProperties {
         Process process = processes.get(i);
         process.cluster = Optional.of(clusters.get(which));
         clusters.get(which).firstMembers.add(process.address());
+        clusters.get(which).members.add(process.address());
         process.bootstrap = new Bootstrap.Inside(self(process), which == 0 ? "x" : "y", 0);
       }
       return Optional.of(split > processes.size() - split ? clusters.get(0) : clusters.get(1));
@@ -212,7 +214,7 @@ class BootstrapSimulationProperties {
           new ProbeResults(
               answers,
               processes.size(),
-              process.cluster.isPresent(),
+              process.cluster.map(it -> Set.copyOf(it.members)).orElse(Set.of()),
               size(process),
               process.address(),
               nowMillis);
@@ -279,6 +281,7 @@ class BootstrapSimulationProperties {
     private void enter(PekkoCluster cluster) {
       if (process.cluster.isPresent()) return;
       process.cluster = Optional.of(cluster);
+      cluster.members.add(process.address());
       world.log.add(process.address() + " joined");
     }
 

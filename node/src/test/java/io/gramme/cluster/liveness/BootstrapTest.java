@@ -139,15 +139,37 @@ class BootstrapTest {
     assertThat(step.next()).isInstanceOf(Outside.class);
   }
 
-  /** Otherwise it would treat the next cluster that it joins as its own. */
   @Test
-  void restartsWhenJoinSucceedsAfterTimeout() {
+  void takesTheIdOfAnotherMemberAfterALateJoin() {
     sees(false, 0, inCluster(BOB, "x", 1));
     passes(JOIN_TIMEOUT.plusMillis(1));
     sees(false, 0);
-    sees(true, 2, inCluster(CAT, "y", 3));
+    sees(true, 2, inCluster(CAT, "y", 1));
+    assertThat(step.effects()).isEmpty();
+    assertThat(step.next().clusterId()).as("cat is in another cluster").isEmpty();
+    sees(true, 2, inCluster(CAT, "y", 1), inCluster(BOB, "x", 2));
+    assertThat(step.next()).isEqualTo(inside("x"));
+  }
+
+  @Test
+  void findsThatAnEarlierJoinHasSucceeded() {
+    sees(false, 0, inCluster(CAT, "y", 1));
+    sees(true, 2, inCluster(CAT, "y", 1), inCluster(BOB, "x", 2));
+    assertThat(step.next()).isEqualTo(inside("x"));
+  }
+
+  @Test
+  void keepsTheClusterThatItHasCreatedLate() {
+    sees(true, 1, alone(BOB));
+    assertThat(step.next()).isEqualTo(inside("fresh-" + ANN));
+  }
+
+  @Test
+  void restartsIfNoMemberTellsTheId() {
+    for (int i = 0; i < Bootstrap.Admitted.ROUNDS_BEFORE_RESTART; i++) sees(true, 2, alone(CAT));
+    assertThat(step.effects()).isEmpty();
+    sees(true, 2, alone(CAT));
     assertThat(step.effects()).containsExactly(new RestartActorSystem());
-    assertThat(step.next()).isInstanceOf(Outside.class);
   }
 
   @Test
@@ -221,8 +243,12 @@ class BootstrapTest {
   }
 
   private ProbeResults results(boolean isMember, int clusterSize, ProbeAnswer... answers) {
+    Set<String> members =
+        Set.copyOf(
+            List.of(address(ANN), address(BOB), address(CAT))
+                .subList(0, isMember ? clusterSize : 0));
     return new ProbeResults(
-        List.of(answers), ringSize, isMember, clusterSize, address(ANN), nowMillis);
+        List.of(answers), ringSize, members, clusterSize, address(ANN), nowMillis);
   }
 
   private void passes(Duration time) {

@@ -8,6 +8,7 @@ import io.gramme.core.model.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The node is Ann. Its cluster, if it has one, is "ours". */
@@ -103,7 +104,9 @@ class ClusterWaitTest {
     List<ProbeAnswer> answers = new ArrayList<>();
     for (String cluster : clusters)
       answers.add(new ProbeAnswer(new NodeId("n" + answers.size()), 1, "there", cluster, 2));
-    ProbeResults results = new ProbeResults(answers, ringSize, size > 0, size, "here", nowMillis);
+    ProbeResults results =
+        new ProbeResults(
+            answers, ringSize, size > 0 ? Set.of("here") : Set.of(), size, "here", nowMillis);
     Bootstrap state = size > 0 ? new Bootstrap.Inside(ANN, "ours", 0) : Bootstrap.outside(ANN);
     if (isJoining) state = new Bootstrap.Joining(ANN, "ours", nowMillis);
     wait = wait.onProbes(results, state);
