@@ -21,11 +21,11 @@ start_logged_load() {
   done
 }
 
-# Runs all phases on five nodes. The command stands for scripts/dev-cluster: ill_run DIR COMMAND...
+# Runs all phases on five nodes. The command stands for scripts/dev-cluster: ill_run NAME COMMAND...
 # shellcheck disable=SC2154 # require_running_nodes sets targets, and scripts/bench its arguments.
 ill_run() {
   local ill own healthy
-  begin_run "$1"
+  begin_run "$ROOT/target/ill/$1"
   shift
   own=$RUN-at-slow-disk loads=()
   rm -rf "$own"
@@ -33,7 +33,11 @@ ill_run() {
   GRAMME_ILL=$RUN GRAMME_ILL_PORT=${GRAMME_DEV_ARTERY_PORT:-25520} LD_PRELOAD=$RUN/illness.so "$@" start --redis 5
   require_running_nodes
   ill=${targets[4]#*@} healthy=("${targets[@]:0:4}")
-  start_logged_load "$RUN" "${healthy[@]/#/--node=}" ${options[@]+"${options[@]}"} "${names[@]}"
+  # At the scenario's own rate, the nodes would interpret and compile their code during all phases.
+  start_logged_load "$RUN/warm-up" "${targets[@]/#/--node=}" --set rate=0 --set connections=5 --set length=30s "${names[@]}"
+  wait "${loads[@]}"
+  loads=()
+  start_logged_load "$RUN" "${healthy[@]/#/--node=}" --stored ${options[@]+"${options[@]}"} "${names[@]}"
   start_logged_load "$own" --node "${targets[4]}" --stored --set rate=10 ill-put
   sleep 10
   pin "$HEALTHY_CORES" "${healthy[@]#*@}" "${loads[0]}"

@@ -98,7 +98,7 @@ final class Preparation {
     }
     for (int i = 0; scenario.records().isDeclared() && i < scenario.indexes().entries(); i++)
       properties.withObjectProperty("gramme_indexes").put(IndexUse.name(i), "/" + IndexUse.name(i));
-    HttpURLConnection http = targets.get(0).open("/buckets/" + scenario.bucket() + "/props");
+    HttpURLConnection http = targets.get(0).open(scenario.bucketPath() + "/props");
     http.setRequestMethod("PUT");
     http.setDoOutput(true);
     http.setRequestProperty("Content-Type", "application/json");
