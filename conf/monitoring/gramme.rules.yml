@@ -139,6 +139,16 @@ groups:
           description: '{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its hint storage for unreachable nodes. When it is full, these nodes need a longer repair after their return, and writes without enough replicas fail. Start the unreachable nodes, or replace them: scripts/gramme replace'
           runbook_url: docs/operate/monitor.md#grammehintsnearlimit
 
+      - alert: GrammeBacklogGrows
+        expr: gramme_backlog_seconds > 900
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The cleanup of a Gramme node falls behind.'
+          description: 'The work {{ $labels.work }} at {{ $labels.instance }} has not caught up for 15 minutes, so its disk can fill. Show the remedy: scripts/gramme status --cluster'
+          runbook_url: docs/operate/monitor.md#grammebackloggrows
+
       - alert: GrammeReplicasNotCompared
         expr: gramme_anti_entropy_agreement_age_seconds{rank="oldest"} > 3 * 600
         for: 15m

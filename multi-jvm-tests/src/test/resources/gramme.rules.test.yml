@@ -116,6 +116,21 @@ tests:
               description: 'n1 uses 90% of its hint storage for unreachable nodes. When it is full, these nodes need a longer repair after their return, and writes without enough replicas fail. Start the unreachable nodes, or replace them: scripts/gramme replace'
               runbook_url: docs/operate/monitor.md#grammehintsnearlimit
 
+  - name: a backlog that grows, and one that ends
+    interval: 1m
+    input_series:
+      - {series: 'gramme_backlog_seconds{job="gramme",instance="n1",work="reaping"}', values: '0+60x20'}
+      - {series: 'gramme_backlog_seconds{job="gramme",instance="n1",work="expiry"}', values: '0+60x10 0+60x10'}
+    alert_rule_test:
+      - eval_time: 18m
+        alertname: GrammeBacklogGrows
+        exp_alerts:
+          - exp_labels: {severity: warning, job: gramme, instance: n1, work: reaping}
+            exp_annotations:
+              summary: 'The cleanup of a Gramme node falls behind.'
+              description: 'The work reaping at n1 has not caught up for 15 minutes, so its disk can fill. Show the remedy: scripts/gramme status --cluster'
+              runbook_url: docs/operate/monitor.md#grammebackloggrows
+
   - name: nodes with different ring versions
     interval: 1m
     input_series:

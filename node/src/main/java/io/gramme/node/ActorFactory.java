@@ -24,12 +24,16 @@ import io.gramme.core.model.Key;
 import io.gramme.core.ring.Ring;
 import io.gramme.platform.admission.Admission;
 import io.gramme.platform.admission.SlicePlan;
+import io.gramme.platform.admission.Written;
+import io.gramme.platform.stats.Backlogs;
+import io.gramme.platform.stats.Metric;
 import io.gramme.repair.Host;
 import io.gramme.repair.WorkerActor;
 import io.gramme.repair.antientropy.AntiEntropy;
 import io.gramme.repair.antientropy.FilledReplicasFile;
 import io.gramme.repair.antientropy.LateRecords;
 import io.gramme.repair.enrolment.Enrolments;
+import io.gramme.repair.reaping.ReapSchedule;
 import io.gramme.repair.reaping.RunningReaps;
 import io.gramme.repair.scanning.Compactor;
 import io.gramme.repair.scanning.ExpiryPlan;
@@ -177,10 +181,27 @@ final class ActorFactory {
         new Admission.Dependencies(
             bounds(settings),
             settings.queueLimit(),
+            keysPerSlice(),
             node.stats(),
+            this::written,
             this::writerWaitMicros,
             System::nanoTime,
             dependencies.view()::publishAdmission));
+  }
+
+  /** Delivery reads hints when half of its window is free. */
+  private int keysPerSlice() {
+    NodeSettings.Repair repair = dependencies.settings().repair();
+    int hints = Math.max(1, dependencies.settings().hints().window() / 2);
+    return Math.min(
+        hints, Math.min(repair.expiry().sliceLimit(), repair.tombstones().sliceLimit()));
+  }
+
+  private Written written() {
+    return new Written(
+        node.stats().total(Metric.VNODE_WRITES) + node.stats().total(Metric.HINTS_KEPT),
+        dependencies.directory().writer().stats().totals().writtenBytes()
+            + dependencies.hints().writer().stats().totals().writtenBytes());
   }
 
   Behavior<Compactor.Command> compactor(
@@ -188,7 +209,11 @@ final class ActorFactory {
     Compactions compactions = directory.compactions();
     return Compactor.create(
         new Compactor.Dependencies(
-            compactions::prepare, compactions::perform, admission, COMPACTION_PAUSE));
+            compactions::prepare,
+            compactions::perform,
+            admission,
+            COMPACTION_PAUSE,
+            it -> node.stats().backlogs().report(Backlogs.Work.COMPACTION, compactions, it)));
   }
 
   private boolean isJournalFull() {
@@ -441,6 +466,8 @@ final class ActorFactory {
             antiEntropy,
             members,
             settings.tombstones(),
+            ReapSchedule.Capacity.of(
+                Runtime.getRuntime().availableProcessors(), Runtime.getRuntime().maxMemory()),
             settings.antiEntropy().timeout(),
             e -> log.error("A reaping round failed; a later scan repeats it", e),
             dependencies.view()::publishTombstones);
@@ -470,9 +497,11 @@ final class ActorFactory {
     return host -> new ScanRunner(host, plan, SCRUB_TIMEOUT);
   }
 
-  Function<Host, ScanRunner> expirer() {
+  Function<Host, ScanRunner> expirer(ExpiryPlan.Lane lane) {
     NodeSettings.Repair settings = dependencies.settings().repair();
-    var plan = new ExpiryPlan(settings.expiry(), dependencies.view().time()::removal);
+    var plan =
+        new ExpiryPlan(
+            settings.expiry(), lane, dependencies.view().time()::removal, node.stats().backlogs());
     return host -> new ScanRunner(host, plan, settings.antiEntropy().timeout());
   }
 

@@ -4,6 +4,7 @@ import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.config.HeapFraction;
 import io.gramme.core.model.Bucket;
 import io.gramme.platform.admission.Admission;
+import io.gramme.platform.stats.Backlogs;
 import io.gramme.repair.scanning.Compactor;
 import io.gramme.replica.changes.ChangeProtocol.ReadChanges;
 import io.gramme.replica.changes.LogResponder;
@@ -59,7 +60,8 @@ final class FeedActors {
             () -> upkeep.isDue() ? OptionalLong.of(0) : OptionalLong.empty(),
             upkeep::slice,
             admission,
-            UPKEEP_PAUSE));
+            UPKEEP_PAUSE,
+            it -> node.stats().backlogs().report(Backlogs.Work.CHANGE_LOGS, node.id(), it)));
   }
 
   Behavior<FeedCoordinator.Command> coordinator(ActorSystem<?> system, ActorRef<ReadChanges> logs) {

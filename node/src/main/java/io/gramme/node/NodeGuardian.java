@@ -31,6 +31,7 @@ import io.gramme.repair.antientropy.AntiEntropy;
 import io.gramme.repair.enrolment.Enrolments;
 import io.gramme.repair.reaping.ReapMarks;
 import io.gramme.repair.reaping.RunningReaps;
+import io.gramme.repair.scanning.ExpiryPlan;
 import io.gramme.repair.scanning.ScanRunner;
 import io.gramme.repair.transfer.Transfers;
 import io.gramme.replica.changes.LogServer;
@@ -49,6 +50,7 @@ import io.gramme.service.query.QueryCoordinator;
 import io.gramme.storage.DamageRestarts;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.journal.PartialMark;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -218,12 +220,12 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     var reapMarks = startBlocking(ReapMarks.create(self, disk), ReapMarks.PATH);
     var members = RunningReaps.Members.in(context.getSystem(), self, vnodes, hints, reapMarks);
     reaper = startWorker(actors.reaper(comparisons, members), "reaper");
-    scanners =
-        List.of(
-            startWorker(actors.scrubber(), "scrubber"),
-            startWorker(actors.indexBuilder(), "index-builder"),
-            startWorker(actors.fieldBuilder(), "field-builder"),
-            startWorker(actors.expirer(), "expirer"));
+    scanners = new ArrayList<>();
+    scanners.add(startWorker(actors.scrubber(), "scrubber"));
+    scanners.add(startWorker(actors.indexBuilder(), "index-builder"));
+    scanners.add(startWorker(actors.fieldBuilder(), "field-builder"));
+    for (ExpiryPlan.Lane lane : ExpiryPlan.LANES)
+      scanners.add(startWorker(actors.expirer(lane), "expirer-" + lane.number()));
     transfers =
         startBlocking(
             actors.transfers(vnodes, comparisons, enroller, ring, admission), Transfers.PATH);

@@ -2,6 +2,7 @@ package io.gramme.simulation;
 
 import io.gramme.config.NodeSettings.TombstoneSettings;
 import io.gramme.repair.reaping.ReapMarks;
+import io.gramme.repair.reaping.ReapSchedule;
 import io.gramme.repair.reaping.RunningReaps;
 import io.gramme.replica.vnode.protocol.TreeProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
@@ -41,6 +42,7 @@ final class Reaper {
                 process.repair.ref,
                 peers -> members(),
                 settings,
+                ReapSchedule.Capacity.of(2, 256 << 20),
                 TIMEOUT,
                 e -> {
                   throw e;

@@ -3,6 +3,7 @@ package io.gramme.simulation;
 import io.gramme.config.NodeSettings.ExpirySettings;
 import io.gramme.config.NodeSettings.ScrubSettings;
 import io.gramme.core.ring.Ring;
+import io.gramme.platform.stats.Backlogs;
 import io.gramme.repair.scanning.ExpiryPlan;
 import io.gramme.repair.scanning.FieldBuildPlan;
 import io.gramme.repair.scanning.IndexBuildPlan;
@@ -32,15 +33,19 @@ final class Scans {
     Replica replica = process.replica;
     Duration margin =
         Duration.ofMillis(scenario.clockDifferenceMillis() + scenario.expiryMarginMillis);
+    var expiry = new ExpirySettings(Duration.ofSeconds(2), margin, 10);
+    Backlogs backlogs = process.node.stats().backlogs();
     scanners =
-        Stream.of(
-                new ExpiryPlan(
-                    new ExpirySettings(Duration.ofSeconds(2), margin, 10),
-                    process.machine.clock::removal),
-                new ScrubPlan(SCRUBBING, replica.verified, scenario.random.random()),
-                new IndexBuildPlan(
-                    BUILD_ENTRIES, it -> replica.store(it).indexState() == IndexState.COMPLETE),
-                new FieldBuildPlan(BUILD_ENTRIES, replica.declared::nextPartition))
+        Stream.concat(
+                ExpiryPlan.LANES.stream()
+                    .map(
+                        lane ->
+                            new ExpiryPlan(expiry, lane, process.machine.clock::removal, backlogs)),
+                Stream.of(
+                    new ScrubPlan(SCRUBBING, replica.verified, scenario.random.random()),
+                    new IndexBuildPlan(
+                        BUILD_ENTRIES, it -> replica.store(it).indexState() == IndexState.COMPLETE),
+                    new FieldBuildPlan(BUILD_ENTRIES, replica.declared::nextPartition)))
             .map(plan -> new ScanRunner(new ProcessHost(process), plan, TIMEOUT))
             .toList();
   }

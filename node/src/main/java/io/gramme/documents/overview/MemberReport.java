@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param unreachable the ids of the peers that it does not reach
  * @param late the members that keep responding late to it, by their ids: "write" if only their
  *     writes do, and otherwise "read"
+ * @param backlogSeconds the kinds of cleanup that have been behind for a minute or longer
  * @param rejected the running processes that it has rejected for their id
  * @param disk empty until the member has read its free space
  * @param partitionBytes the sizes of its moving partitions, by their numbers
@@ -35,6 +36,7 @@ public record MemberReport(
     boolean isReadingRing,
     List<String> unreachable,
     @JsonInclude(Include.NON_EMPTY) Map<String, String> late,
+    @JsonInclude(Include.NON_EMPTY) Map<String, Long> backlogSeconds,
     @JsonInclude(Include.NON_EMPTY) List<RejectedProcess> rejected,
     @JsonInclude(Include.NON_EMPTY) List<FailingKey> failingKeys,
     MemberFigures figures,
@@ -68,6 +70,7 @@ public record MemberReport(
           false,
           List.of(),
           Map.of(),
+          Map.of(),
           List.of(),
           List.of(),
           MemberFigures.NONE,
@@ -95,6 +98,7 @@ public record MemberReport(
   public MemberReport {
     unreachable = List.copyOf(unreachable);
     late = Map.copyOf(late);
+    backlogSeconds = Map.copyOf(backlogSeconds);
     rejected = List.copyOf(rejected);
     failingKeys = List.copyOf(failingKeys);
     partitionBytes = Map.copyOf(partitionBytes);
@@ -110,6 +114,7 @@ public record MemberReport(
         isReadingRing,
         unreachable,
         late,
+        backlogSeconds,
         rejected,
         failingKeys,
         figures,

@@ -26,8 +26,14 @@ public record StoredHints(
   private static final int PERCENT = 100;
   private static final int NEAR_LIMIT_PERCENT = 80;
 
-  /** The number and the size of the hints for one target. */
-  public record Target(long hints, long bytes) {}
+  /**
+   * The number and the size of the hints for one target.
+   *
+   * @param isTransient whether all are younger than a minute, and from a time in which the target
+   *     was reachable. An overload keeps causing such hints
+   */
+  public record Target(
+      long hints, long bytes, @JsonInclude(Include.NON_DEFAULT) boolean isTransient) {}
 
   public StoredHints {
     targets = Map.copyOf(targets);
@@ -44,7 +50,7 @@ public record StoredHints(
 
   /** The hints for a member. */
   public Target target(String id) {
-    return targets.getOrDefault(id, new Target(0, 0));
+    return targets.getOrDefault(id, new Target(0, 0, false));
   }
 
   /** The used share of the storage for hints; 0 if the limit is unknown. */

@@ -1,14 +1,10 @@
 package io.gramme.platform.admission;
 
-import io.gramme.platform.admission.AdmissionView.Queue;
-import io.gramme.platform.stats.Latency;
 import io.gramme.platform.stats.NodeStats;
 import java.time.Duration;
-import java.util.EnumMap;
-import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -66,6 +62,7 @@ public final class Admission extends AbstractBehavior<Admission.Command> {
    *
    * @param bounds of the rate
    * @param queueLimit maximum number of waiting requests for each kind of work, at least 1
+   * @param keysPerSlice the keys of the smallest full slice of cleanup, at least 1
    * @param stats the latencies of client requests on this node
    * @param writeQueueMicros the time for which the oldest write waits for the disk; the maximum of
    *     all databases
@@ -75,7 +72,9 @@ public final class Admission extends AbstractBehavior<Admission.Command> {
   public record Dependencies(
       SlicePlan.Bounds bounds,
       int queueLimit,
+      int keysPerSlice,
       NodeStats stats,
+      Supplier<Written> written,
       LongSupplier writeQueueMicros,
       LongSupplier nanos,
       Consumer<AdmissionView> publish) {
@@ -87,11 +86,7 @@ public final class Admission extends AbstractBehavior<Admission.Command> {
 
   private final Dependencies dependencies;
   private final TimerScheduler<Command> timers;
-  private final SliceQueue<ActorRef<Answer>> queue;
-  private final Map<WorkKind, Queue> queues = new EnumMap<>(WorkKind.class);
-  private LoadSignals signals = LoadSignals.NONE;
-  private SlicePlan plan;
-  private SliceBucket bucket;
+  private final SliceGrants<ActorRef<Answer>> grants;
 
   public static Behavior<Command> create(Dependencies dependencies) {
     return Behaviors.setup(
@@ -103,11 +98,7 @@ public final class Admission extends AbstractBehavior<Admission.Command> {
     super(context);
     this.dependencies = dependencies;
     this.timers = timers;
-    queue = new SliceQueue<>(dependencies.queueLimit());
-    for (WorkKind kind : WorkKind.values()) queues.put(kind, Queue.EMPTY);
-    long now = dependencies.nanos().getAsLong();
-    plan = SlicePlan.begin(dependencies.bounds(), now);
-    bucket = SliceBucket.begin(plan.rate(), now);
+    grants = new SliceGrants<>(dependencies, now());
     timers.startTimerWithFixedDelay(new EvaluationDue(), EVALUATE_EVERY);
   }
 
@@ -123,18 +114,13 @@ public final class Admission extends AbstractBehavior<Admission.Command> {
   }
 
   private Behavior<Command> onAsk(Ask ask) {
-    if (queue.add(ask.kind(), ask.replyTo())) return serve();
-    queues.computeIfPresent(ask.kind(), (kind, view) -> view.refusedOne());
+    if (grants.add(ask.kind(), ask.replyTo())) return serve();
     ask.replyTo().tell(new Refused(ask.kind()));
     return this;
   }
 
-  /** With other bounds, the rate begins at the minimum, as at the start. */
   private Behavior<Command> onChangeBounds(ChangeBounds message) {
-    if (message.bounds().equals(plan.bounds())) return this;
-    long now = dependencies.nanos().getAsLong();
-    plan = SlicePlan.begin(message.bounds(), now);
-    bucket = bucket.withRate(plan.rate(), now);
+    grants.onBounds(message.bounds(), now());
     return serve();
   }
 
@@ -143,53 +129,25 @@ public final class Admission extends AbstractBehavior<Admission.Command> {
   }
 
   private Behavior<Command> onEvaluationDue(EvaluationDue message) {
-    long now = dependencies.nanos().getAsLong();
-    signals = measure(now);
-    plan = plan.evaluate(now, signals);
-    bucket = bucket.withRate(plan.rate(), now);
-    dependencies.publish().accept(view(now));
+    long now = now();
+    grants.evaluate(now);
+    dependencies.publish().accept(grants.view(now));
     return serve();
   }
 
   private Behavior<Command> onObserve(Observe message) {
-    message.replyTo().tell(view(dependencies.nanos().getAsLong()));
+    message.replyTo().tell(grants.view(now()));
     return this;
   }
 
   /** Grants the available slices. If requests still wait, a timer starts for the next slice. */
   private Behavior<Command> serve() {
-    bucket = bucket.at(dependencies.nanos().getAsLong());
-    while (bucket.hasSlice()) {
-      Optional<SliceQueue.Next<ActorRef<Answer>>> next = queue.next();
-      if (next.isEmpty()) return this;
-      grant(next.get());
-    }
-    SliceDue next = new SliceDue();
-    if (!queue.isEmpty() && !timers.isTimerActive(next))
-      timers.startSingleTimer(next, bucket.untilSlice());
+    for (var next : grants.grant(now())) next.requester().tell(new Granted(next.kind()));
+    grants.untilSlice().ifPresent(delay -> timers.startSingleTimer(new SliceDue(), delay));
     return this;
   }
 
-  private void grant(SliceQueue.Next<ActorRef<Answer>> next) {
-    bucket = bucket.take();
-    queues.computeIfPresent(next.kind(), (kind, view) -> view.grantedOne());
-    next.requester().tell(new Granted(next.kind()));
-  }
-
-  private LoadSignals measure(long now) {
-    Latency reads = dependencies.stats().reads();
-    Latency writes = dependencies.stats().writes();
-    long sinceNanos = plan.recentSinceNanos(now);
-    return new LoadSignals(
-        new ForegroundLatency(reads.tailOfMinute(now), writes.tailOfMinute(now)),
-        new ForegroundLatency(reads.tailSince(now, sinceNanos), writes.tailSince(now, sinceNanos)),
-        dependencies.stats().keyRequestsInFlight(),
-        dependencies.writeQueueMicros().getAsLong());
-  }
-
-  private AdmissionView view(long now) {
-    Map<WorkKind, Queue> current = new EnumMap<>(queues);
-    current.replaceAll((kind, view) -> view.with(queue.waiting(kind)));
-    return new AdmissionView(plan.rate(), plan.reason(), signals, plan.throttledFor(now), current);
+  private long now() {
+    return dependencies.nanos().getAsLong();
   }
 }

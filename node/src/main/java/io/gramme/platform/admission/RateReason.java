@@ -13,6 +13,11 @@ public enum RateReason {
   TOO_SLOW,
   /** Only the latency of the last seconds is above the target: the rate stays. */
   AT_THE_LIMIT,
+  /**
+   * Requests are slow, but hardly slower than without background work: the rate moves toward half a
+   * step above the used one.
+   */
+  OTHER_CAUSE,
   /** No request ended since the last reduction, or requests hang: the rate stays. */
   UNKNOWN,
   /** Only the latency of the last minute is above the target: the rate grows by half a step. */
@@ -20,5 +25,9 @@ public enum RateReason {
   /** The latency is within the target: the rate grows by one step. */
   FAST,
   /** There are no client requests: the rate doubles. */
-  IDLE
+  IDLE;
+
+  boolean isReduction() {
+    return this == WRITER_BEHIND || this == MUCH_TOO_SLOW || this == TOO_SLOW;
+  }
 }

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
  * A token bucket of slices. It fills at the rate of the {@link SlicePlan} and holds the slices of
  * {@link #BURST}, at least one.
  *
- * @param rate slices per second, at least 1
+ * @param rate slices per second
  * @param credit the content of the bucket; one slice counts 1,000,000,000, so that integer
  *     arithmetic is exact
  * @param atNanos the time up to which the bucket is filled
@@ -23,7 +23,7 @@ record SliceBucket(int rate, long credit, long atNanos) {
   private static final long NANOS_PER_SLICE = TimeUnit.SECONDS.toNanos(1);
 
   SliceBucket {
-    if (rate < 1 || credit < 0) throw new IllegalArgumentException(credit + " at rate " + rate);
+    if (rate < 0 || credit < 0) throw new IllegalArgumentException(credit + " at rate " + rate);
   }
 
   /** A bucket with one slice. */
@@ -35,6 +35,7 @@ record SliceBucket(int rate, long credit, long atNanos) {
   SliceBucket at(long nowNanos) {
     long passedNanos = nowNanos - atNanos;
     if (passedNanos <= 0) return this;
+    if (rate == 0) return new SliceBucket(0, credit, nowNanos);
     long capacity = capacity(rate);
     boolean isFull = passedNanos >= (capacity - credit) / rate + 1;
     return new SliceBucket(rate, isFull ? capacity : credit + passedNanos * rate, nowNanos);
@@ -55,7 +56,7 @@ record SliceBucket(int rate, long credit, long atNanos) {
     return new SliceBucket(rate, credit - NANOS_PER_SLICE, atNanos);
   }
 
-  /** The time until the bucket holds a slice; zero if it holds one. */
+  /** The time until the bucket holds a slice; zero if it holds one. Its rate must not be 0. */
   Duration untilSlice() {
     long missing = Math.max(0, NANOS_PER_SLICE - credit);
     return Duration.ofNanos((missing + rate - 1) / rate);

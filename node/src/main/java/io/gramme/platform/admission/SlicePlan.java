@@ -19,6 +19,9 @@ import java.time.Duration;
  *   none ended since the last reduction           stays    UNKNOWN
  * </pre>
  *
+ * <p>"Half" is half of the rate that the work has used. If the {@link Baseline} explains the
+ * delays, a reduction would help no client, and the reason is {@code OTHER_CAUSE} instead.
+ *
  * <p>The fractions refer to the maximum rate. The paper measures the last minute. The recent
  * seconds let the rate recover as soon as a slow period ends, and show a slow second within a fast
  * minute. They begin after the last reduction: otherwise each evaluation would reduce the rate
@@ -36,7 +39,8 @@ public record SlicePlan(
     RateReason reason,
     long cutNanos,
     boolean isThrottled,
-    long throttledSinceNanos) {
+    long throttledSinceNanos,
+    Baseline baseline) {
 
   /** The length of the recent period. A node without requests for this time is idle. */
   private static final long RECENT_NANOS = Latency.RECENT.toNanos();
@@ -87,7 +91,14 @@ public record SlicePlan(
   /** Starts at the minimum rate. */
   public static SlicePlan begin(Bounds bounds, long nowNanos) {
     long lastCut = nowNanos - RECENT_NANOS;
-    return new SlicePlan(bounds, bounds.minRate(), RateReason.UNKNOWN, lastCut, false, nowNanos);
+    return new SlicePlan(
+        bounds,
+        bounds.minRate(),
+        RateReason.UNKNOWN,
+        lastCut,
+        false,
+        nowNanos,
+        new Baseline(0, 0, lastCut));
   }
 
   /** The start of the recent period for the next evaluation. */
@@ -95,15 +106,33 @@ public record SlicePlan(
     return nowNanos - Math.min(RECENT_NANOS, nowNanos - cutNanos);
   }
 
-  /** The plan for the next second. Slower requests never lead to a higher rate. */
+  /** The plan for the next second. */
   public SlicePlan evaluate(long nowNanos, LoadSignals signals) {
-    RateReason newReason = reasonFor(nowNanos, signals);
-    return switch (newReason) {
-      case WRITER_BEHIND, MUCH_TOO_SLOW, TOO_SLOW -> cut(nowNanos, newReason);
-      case AT_THE_LIMIT, UNKNOWN -> grow(0, newReason);
-      case RECOVERING -> grow(bounds.step() / 2, newReason);
-      case FAST -> grow(bounds.step(), newReason);
-      case IDLE -> grow(Math.max(rate, bounds.step()), newReason);
+    Baseline next = baseline.next(bounds, signals, recentSinceNanos(nowNanos), nowNanos);
+    RateReason why = reasonFor(nowNanos, signals);
+    if (why.isReduction() && next.explains(bounds, signals)) why = RateReason.OTHER_CAUSE;
+    int wanted = rateFor(why, Math.min(rate, signals.usedRate()));
+    int newRate = Math.max(bounds.minRate(), Math.min(bounds.maxRate(), wanted));
+    boolean isSlow = why.isReduction() || why == RateReason.OTHER_CAUSE;
+    return new SlicePlan(
+        bounds,
+        newRate,
+        why,
+        why.isReduction() ? nowNanos : cutNanos,
+        (isThrottled || isSlow) && newRate < bounds.maxRate(),
+        isThrottled ? throttledSinceNanos : nowNanos,
+        next);
+  }
+
+  /** An unused rate says nothing about its effect, so a slow node does not keep it. */
+  private int rateFor(RateReason why, int used) {
+    return switch (why) {
+      case WRITER_BEHIND, MUCH_TOO_SLOW, TOO_SLOW -> used / 2;
+      case OTHER_CAUSE -> Math.max(rate / 2, used + bounds.step() / 2);
+      case AT_THE_LIMIT, UNKNOWN -> rate;
+      case RECOVERING -> rate + bounds.step() / 2;
+      case FAST -> rate + bounds.step();
+      case IDLE -> rate + Math.max(rate, bounds.step());
     };
   }
 
@@ -131,17 +160,5 @@ public record SlicePlan(
   private boolean isIdle(long nowNanos, LoadSignals signals) {
     boolean noneInFlight = signals.inFlight() == 0 || signals.minute().count() == 0;
     return noneInFlight && nowNanos - cutNanos >= RECENT_NANOS;
-  }
-
-  private SlicePlan cut(long nowNanos, RateReason newReason) {
-    int halved = Math.max(bounds.minRate(), rate / 2);
-    long since = isThrottled ? throttledSinceNanos : nowNanos;
-    return new SlicePlan(bounds, halved, newReason, nowNanos, true, since);
-  }
-
-  private SlicePlan grow(int increase, RateReason newReason) {
-    int newRate = Math.min(bounds.maxRate(), rate + increase);
-    boolean throttled = isThrottled && newRate < bounds.maxRate();
-    return new SlicePlan(bounds, newRate, newReason, cutNanos, throttled, throttledSinceNanos);
   }
 }

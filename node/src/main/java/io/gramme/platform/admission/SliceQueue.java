@@ -1,9 +1,13 @@
 package io.gramme.platform.admission;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The requests that wait for a slice. Each kind of work has its own bounded queue, and the queues
@@ -20,7 +24,9 @@ final class SliceQueue<A> {
 
   private final int limit;
   private final Map<WorkKind, ArrayDeque<A>> queues = new EnumMap<>(WorkKind.class);
-  private int nextKind;
+
+  /** The kind that was served last is at the end. */
+  private final List<WorkKind> turns = new ArrayList<>(List.of(KINDS));
 
   /**
    * @param limit maximum number of requests in each queue
@@ -36,22 +42,21 @@ final class SliceQueue<A> {
     return queue.size() < limit && queue.add(requester);
   }
 
-  boolean isEmpty() {
-    return queues.values().stream().allMatch(ArrayDeque::isEmpty);
+  boolean hasAny(Predicate<WorkKind> among) {
+    return Arrays.stream(KINDS).anyMatch(kind -> among.test(kind) && waiting(kind) > 0);
   }
 
   int waiting(WorkKind kind) {
     return queues.get(kind).size();
   }
 
-  /** Removes and returns the next request; empty if there is none. */
-  Optional<Next<A>> next() {
-    for (int i = 0; i < KINDS.length; i++) {
-      WorkKind kind = KINDS[(nextKind + i) % KINDS.length];
-      ArrayDeque<A> queue = queues.get(kind);
-      if (queue.isEmpty()) continue;
-      nextKind = (kind.ordinal() + 1) % KINDS.length;
-      return Optional.of(new Next<>(kind, queue.removeFirst()));
+  /** Removes and returns the next request of some kinds; empty if there is none. */
+  Optional<Next<A>> next(Predicate<WorkKind> among) {
+    for (WorkKind kind : turns) {
+      if (!among.test(kind) || waiting(kind) == 0) continue;
+      turns.remove(kind);
+      turns.add(kind);
+      return Optional.of(new Next<>(kind, queues.get(kind).removeFirst()));
     }
     return Optional.empty();
   }

@@ -15,5 +15,10 @@ public enum WorkKind {
   /** Listing of keys and buckets. */
   LISTING,
   /** Compaction of deleted entries, which returns their disk space. */
-  COMPACTION
+  COMPACTION;
+
+  /** Whether the amount of this work grows with the writes, so that they earn its slices. */
+  boolean isCleanup() {
+    return this == HANDOFF || this == REAPING || this == COMPACTION;
+  }
 }

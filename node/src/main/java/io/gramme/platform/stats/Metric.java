@@ -79,6 +79,7 @@ public enum Metric {
   BACKGROUND_SLICES_PER_SECOND(Kind.GAUGE, "Current rate of background work."),
   BACKGROUND_THROTTLED_SECONDS(Kind.GAUGE, "Time below the maximum rate of background work."),
 
+  BACKLOG_SECONDS(Kind.GAUGE, "work", "Time since a kind of cleanup has last caught up."),
   HINTS(Kind.GAUGE, "target", "Stored hints."),
   HINT_BYTES(Kind.GAUGE, "target", "Bytes of the stored hints."),
   HINT_OLDEST_SECONDS(Kind.GAUGE, "target", "Age of the oldest hint."),

@@ -18,6 +18,7 @@ public final class NodeStats {
   private final FailedRequests failed = new FailedRequests();
   private final FailingKeys failingKeys = new FailingKeys();
   private final History history;
+  private final Backlogs backlogs = new Backlogs(System::nanoTime);
 
   /** Statistics with the default threshold for slow requests. */
   public NodeStats(long nowNanos) {
@@ -94,6 +95,11 @@ public final class NodeStats {
   /** The keys at which background work fails. */
   public FailingKeys failingKeys() {
     return failingKeys;
+  }
+
+  /** The cleanup that is behind. */
+  public Backlogs backlogs() {
+    return backlogs;
   }
 
   /** The latest slow requests. */

@@ -46,8 +46,8 @@ final class ReapRunner {
     /** Reports, at most once, that the round only waits for {@code reap-delay} from now on. */
     void proven(Page page, ReapSchedule.Proof proof);
 
-    /** Reports the end of a round that has begun. */
-    void ended(Page page, ReapEnding ending, int reapedCount);
+    /** Reports the end of a round that has begun, and that of its page. */
+    void ended(Page page, Blob next, ReapEnding ending, int reapedCount);
   }
 
   /** The refs at which all rounds of a node receive their replies. */
@@ -263,7 +263,7 @@ final class ReapRunner {
     @Override
     public void report(ReapEnding ending, int reapedCount) {
       phase = Phase.FINISHED;
-      listener.ended(page, ending, reapedCount);
+      listener.ended(page, next, ending, reapedCount);
     }
 
     private void send(NodeId member, VnodeProtocol.Command command) {

@@ -28,17 +28,24 @@ public final class ReapSchedule {
   /** The interval of {@link #onTick}. */
   public static final Duration TICK = Duration.ofSeconds(1);
 
-  /** The memory of all waiting rounds, above which no round begins. */
-  static final long MAX_WAITING_BYTES = 32 << 20;
-
   /** The memory of a waiting round without its tombstones. */
   private static final int ROUND_BYTES = 2_000;
 
+  /** A page whose round has failed waits for at most this number of ticks. */
+  static final int RETRY_TICKS = 5;
+
   /**
-   * The rounds per tick, as a multiple of {@code rounds-limit}. They end at the same rate, and then
-   * without a slice.
+   * The limits that grow with the machine, as the rate of its writes does.
+   *
+   * @param roundsPerTick as a multiple of {@code rounds-limit}. The rounds end at the same rate,
+   *     and then without a slice
+   * @param waitingBytes the memory of all waiting rounds, above which no round begins
    */
-  private static final int ROUNDS_PER_TICK = 4;
+  public record Capacity(int roundsPerTick, long waitingBytes) {
+    public static Capacity of(int cores, long heapBytes) {
+      return new Capacity(2 * Math.max(2, cores), Math.max(32 << 20, heapBytes / 8));
+    }
+  }
 
   /**
    * The tombstones of one round.
@@ -58,17 +65,21 @@ public final class ReapSchedule {
 
   private final NodeId self;
   private final TombstoneSettings settings;
+  private final Capacity capacity;
   private final Set<Integer> proving = new HashSet<>();
   private final Map<Page, Integer> waiting = new HashMap<>();
   private final Map<Integer, Integer> roundsByPartition = new HashMap<>();
   private final Map<Integer, Blob> nextPages = new HashMap<>();
+  private final Map<Integer, Blob> failedPages = new HashMap<>();
   private final Map<Integer, Long> lastScanMillis = new LinkedHashMap<>();
   private Optional<Ring> ring = Optional.empty();
   private long waitingBytes;
   private long roundsLeft;
   private long lastNumber;
+  private long ticks;
 
-  public ReapSchedule(NodeId self, TombstoneSettings settings) {
+  public ReapSchedule(NodeId self, TombstoneSettings settings, Capacity capacity) {
+    this.capacity = capacity;
     this.self = self;
     this.settings = settings;
   }
@@ -84,13 +95,18 @@ public final class ReapSchedule {
     if (isSame) return false;
     lastScanMillis.clear();
     nextPages.clear();
+    failedPages.clear();
     now.partitionsOf(self).forEach(owned -> lastScanMillis.put(owned, 0L));
     return true;
   }
 
   /** Returns the pages whose rounds begin now. */
   public List<Page> onTick(long nowMillis) {
-    roundsLeft = (long) ROUNDS_PER_TICK * settings.roundsLimit();
+    if (++ticks % RETRY_TICKS == 0) {
+      nextPages.putAll(failedPages);
+      failedPages.clear();
+    }
+    roundsLeft = (long) capacity.roundsPerTick() * settings.roundsLimit();
     return begin(nowMillis);
   }
 
@@ -110,11 +126,30 @@ public final class ReapSchedule {
     if (count >= settings.sliceLimit()) lastScanMillis.replace(partition, 0L);
   }
 
+  /**
+   * A round has ended without a proof. Its page is repeated while earlier ones wait, because the
+   * scan cannot begin anew until then.
+   */
+  public void onFailed(Page page) {
+    if (!waiting.containsKey(page)) failedPages.put(page.partition(), page.after());
+  }
+
+  /**
+   * Some primary lacks each tombstone of a page. Those of values with a long TTL are the oldest at
+   * once, before they have expired on all replicas, and must not hold up the others.
+   *
+   * @param next the end of the page; {@link Blob#EMPTY} if no page follows
+   */
+  public void onSkipped(Page page, Blob next) {
+    if (next.size() > 0) nextPages.put(page.partition(), next);
+  }
+
   /** A round has stopped, with or without a report. */
   public void onStopped(Page page) {
     if (waiting.containsKey(page)) waitingBytes -= waiting.remove(page);
     else proving.remove(page.partition());
     roundsByPartition.computeIfPresent(page.partition(), (any, n) -> n > 1 ? n - 1 : null);
+    if (!roundsByPartition.containsKey(page.partition())) failedPages.remove(page.partition());
   }
 
   /** Only settled partitions are scanned. They stay settled until the next ring version. */
@@ -138,7 +173,7 @@ public final class ReapSchedule {
   private boolean isAtLimit() {
     return proving.size() >= settings.roundsLimit()
         || roundsLeft <= 0
-        || waitingBytes >= MAX_WAITING_BYTES;
+        || waitingBytes >= capacity.waitingBytes();
   }
 
   /** After a correction of the clock, the last scan can be in the future. */

@@ -3,9 +3,11 @@ package io.gramme.repair.reaping;
 import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.config.NodeSettings.TombstoneSettings;
+import io.gramme.core.model.Blob;
 import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
+import io.gramme.platform.stats.Backlogs;
 import io.gramme.repair.Host;
 import io.gramme.repair.Worker;
 import io.gramme.repair.antientropy.AntiEntropy;
@@ -50,6 +52,7 @@ public final class RunningReaps implements Worker {
       ActorRef<AntiEntropy.Command> antiEntropy,
       Function<Peers, Members> members,
       TombstoneSettings settings,
+      ReapSchedule.Capacity capacity,
       Duration timeout,
       Consumer<RuntimeException> failed,
       Consumer<TombstonesView> view) {}
@@ -109,7 +112,8 @@ public final class RunningReaps implements Worker {
     this.host = host;
     this.dependencies = dependencies;
     this.members = dependencies.members().apply(Peers.NONE);
-    this.schedule = new ReapSchedule(host.node().id(), dependencies.settings());
+    this.schedule =
+        new ReapSchedule(host.node().id(), dependencies.settings(), dependencies.capacity());
     this.refs =
         new ReapRunner.Refs(
             host.replyTo(Reply.class, this::onReply),
@@ -130,6 +134,7 @@ public final class RunningReaps implements Worker {
     if (!schedule.onRing(now)) return;
     List.copyOf(rounds.values()).forEach(this::stop);
     counts.clear();
+    host.node().stats().backlogs().clear(Backlogs.Work.REAPING);
   }
 
   @Override
@@ -163,10 +168,19 @@ public final class RunningReaps implements Worker {
     tell(
         reply.request(),
         round -> {
-          if (reply instanceof TombstonesFound found)
-            counts.put(round.page().partition(), new Count(found.total(), found.oldestMillis()));
+          if (reply instanceof TombstonesFound found) onFound(round.page(), found);
           round.onReply(reply);
         });
+  }
+
+  private void onFound(Page page, TombstonesFound found) {
+    counts.put(page.partition(), new Count(found.total(), found.oldestMillis()));
+    setBehind(page, !found.tombstones().isEmpty());
+  }
+
+  /** A partition has caught up when its scan has passed the last page. */
+  private void setBehind(Page page, boolean isBehind) {
+    host.node().stats().backlogs().report(Backlogs.Work.REAPING, page.partition(), isBehind);
   }
 
   private void begin(Page page) {
@@ -204,16 +218,23 @@ public final class RunningReaps implements Worker {
 
     @Override
     public void proven(Page page, ReapSchedule.Proof proof) {
+      setBehind(page, proof.next().size() > 0);
       schedule.onProven(page, proof, host.node().nowMillis()).forEach(RunningReaps.this::begin);
     }
 
     @Override
-    public void ended(Page page, ReapEnding ending, int reapedCount) {
+    public void ended(Page page, Blob next, ReapEnding ending, int reapedCount) {
       if (ending == ReapEnding.REAPED) {
         schedule.onReaped(page.partition(), reapedCount);
+        return;
+      }
+      blockedRounds++;
+      lastBlockReason = ending.name();
+      if (ending == ReapEnding.NOT_HELD_BY_ALL) {
+        setBehind(page, next.size() > 0);
+        schedule.onSkipped(page, next);
       } else {
-        blockedRounds++;
-        lastBlockReason = ending.name();
+        schedule.onFailed(page);
       }
     }
   }

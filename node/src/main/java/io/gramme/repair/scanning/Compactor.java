@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -45,12 +46,14 @@ public final class Compactor extends AbstractBehavior<Compactor.Command> {
    * @param prepare selects the next step and returns its size; empty if none is due
    * @param perform performs that step
    * @param pause the time until the next check if no step is due
+   * @param isBehind receives whether a step is due
    */
   public record Dependencies(
       Supplier<OptionalLong> prepare,
       Runnable perform,
       ActorRef<Admission.Command> admission,
-      Duration pause) {}
+      Duration pause,
+      Consumer<Boolean> isBehind) {}
 
   private final Dependencies dependencies;
   private final TimerScheduler<Command> timers;
@@ -85,6 +88,7 @@ public final class Compactor extends AbstractBehavior<Compactor.Command> {
   }
 
   private Behavior<Command> onStepPrepared(StepPrepared message) {
+    dependencies.isBehind().accept(message.bytes().isPresent());
     if (message.bytes().isEmpty()) return pause();
     unpaidBytes = message.bytes().getAsLong();
     return askForSlice();

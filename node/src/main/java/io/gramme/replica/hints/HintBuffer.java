@@ -4,6 +4,7 @@ import io.gramme.cluster.liveness.Peers;
 import io.gramme.core.model.NodeId;
 import io.gramme.documents.HintStatus;
 import io.gramme.platform.admission.Admission;
+import io.gramme.platform.stats.Backlogs;
 import io.gramme.platform.stats.Metric;
 import io.gramme.replica.hints.HintProtocol.CreateHintedVersion;
 import io.gramme.replica.hints.HintProtocol.StoreHint;
@@ -259,6 +260,9 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
     targetHints.recount();
     ports.onPeers(tick.peers());
     delivery.onView(tick.view());
+    node.stats()
+        .backlogs()
+        .report(Backlogs.Work.HINTS, target, usage.hints() > 0 && delivery.isBehind());
     delivery.onTick(usage.hints());
     HintStatus.Target view =
         new HintStatus.Target(

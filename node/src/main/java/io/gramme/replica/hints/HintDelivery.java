@@ -191,6 +191,13 @@ public final class HintDelivery implements DeliveryEffect.Shell {
     apply(round.onRepairRecorded(request, isWritten));
   }
 
+  /** Whether the target is reachable, and a pass runs or has ended early. */
+  boolean isBehind() {
+    boolean isComplete =
+        round instanceof Finished it && it.stopReason().ending() == Ending.COMPLETE;
+    return !isComplete && view.filter(now -> now.reaches(target)).isPresent();
+  }
+
   boolean isDelivering() {
     return !(round instanceof Finished);
   }

@@ -5,6 +5,7 @@ import io.gramme.core.causality.SteadyClock;
 import io.gramme.core.model.BuildVersion;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.RequestFailure;
+import io.gramme.platform.stats.Backlogs;
 import io.gramme.platform.stats.ConsensusOutcome;
 import io.gramme.platform.stats.Metric;
 import io.gramme.platform.stats.NodeStats;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -89,6 +91,7 @@ public final class NodeMetrics implements MetricSource {
     all.add(
         MetricSample.of(Metric.CHANGE_LOG_ENTRIES_TRIMMED, records.changeLogs().entriesTrimmed()));
     all.addAll(background.admission());
+    all.addAll(backlogs());
     all.addAll(background.hints(stats.lastMinute(Metric.HINTS_DELIVERED, nanos)));
     all.addAll(background.antiEntropy());
     all.add(
@@ -123,6 +126,13 @@ public final class NodeMetrics implements MetricSource {
       all.add(new MetricSample(Metric.CONSENSUS_ROUNDS, label, stats.total(outcome)));
     }
     return all;
+  }
+
+  private List<MetricSample> backlogs() {
+    Map<Backlogs.Work, Long> seconds = stats.backlogs().seconds();
+    return Arrays.stream(Backlogs.Work.values())
+        .map(work -> MetricSample.of(Metric.BACKLOG_SECONDS, work, seconds.getOrDefault(work, 0L)))
+        .toList();
   }
 
   private static List<MetricSample> compactions(String store, Compactions now) {

@@ -61,6 +61,7 @@ public final class NodeReport {
   private static final String HINT_FAULT = "hint_write_fault";
   private static final String FAILING = "failing ";
   private static final String UNREACHABLE = "unreachable ";
+  private static final String REACHABLE = "reachable ";
 
   /** The metrics that count damaged or lost data. */
   private static final List<Metric> DAMAGE = List.of(Metric.SCRUB_DAMAGED, Metric.HINTS_DROPPED);
@@ -125,6 +126,8 @@ public final class NodeReport {
     for (Incoming each : sources.view().transfers().incoming())
       if (!each.lastError().isEmpty()) current.add(FAILING + each.partition());
     for (String peer : unreachable()) current.add(UNREACHABLE + peer);
+    for (NodeId peer : sources.view().peers().reachable()) current.add(REACHABLE + peer);
+    current.add(REACHABLE + sources.directory().nodeId());
     if (sources.directory().tables().hasFoundDamage() || sources.hints().tables().hasFoundDamage())
       current.add(DAMAGED_TABLE);
     if (sources.directory().writes().fault().isPresent()) current.add(WRITE_FAULT);
@@ -215,6 +218,7 @@ public final class NodeReport {
         unreachable(),
         view.lateness().lasting().entrySet().stream()
             .collect(Collectors.toMap(it -> it.getKey().value(), it -> name(it.getValue()))),
+        backlogSeconds(),
         view.rejected().stream()
             .map(it -> new RejectedProcess(it.id().value(), it.http()))
             .toList(),
@@ -240,6 +244,12 @@ public final class NodeReport {
         writeFault(sources.directory(), WRITE_FAULT),
         writeFault(sources.hints(), HINT_FAULT),
         0);
+  }
+
+  private Map<String, Long> backlogSeconds() {
+    return sources.stats().backlogs().seconds().entrySet().stream()
+        .filter(it -> it.getValue() >= MINUTE_SECONDS)
+        .collect(Collectors.toMap(it -> name(it.getKey()), Map.Entry::getValue));
   }
 
   private static FailingKey failingKey(FailingKeys.Series series) {
@@ -310,12 +320,15 @@ public final class NodeReport {
     return sources.view().ring().map(ring -> new IndexBuild(ring.partitions(), left));
   }
 
-  private static StoredHints hints(HintsView now) {
+  private StoredHints hints(HintsView now) {
     Map<String, StoredHints.Target> targets = new HashMap<>();
     now.targets()
         .forEach(
             (node, it) ->
-                targets.put(node.value(), new StoredHints.Target(it.hints(), it.bytes())));
+                targets.put(
+                    node.value(),
+                    new StoredHints.Target(
+                        it.hints(), it.bytes(), isTransient(node, it.oldestSinceMillis()))));
     List<String> repairTargets =
         now.pendingRepairs().entrySet().stream()
             .filter(it -> !it.getValue().isEmpty())
@@ -328,6 +341,12 @@ public final class NodeReport {
         now.pendingRanges(),
         repairTargets,
         now.isCounting());
+  }
+
+  private boolean isTransient(NodeId target, long oldestHintMillis) {
+    long reachableSince = conditions.since(REACHABLE + target);
+    long minuteAgo = sources.view().nowMillis() - TimeUnit.MINUTES.toMillis(1);
+    return reachableSince > 0 && oldestHintMillis > Math.max(reachableSince, minuteAgo);
   }
 
   private IncomingMoves transfers(TransfersView now) {

@@ -445,6 +445,12 @@ public final class GroupCommit implements AutoCloseable {
     return batch;
   }
 
+  private static long bytesOf(List<Write> batch) {
+    long bytes = 0;
+    for (Write write : batch) bytes += write.bytes();
+    return bytes;
+  }
+
   private void commit(List<Write> batch) {
     boolean last = batch.isEmpty();
     boolean sync = last || includesSync(batch);
@@ -452,7 +458,10 @@ public final class GroupCommit implements AutoCloseable {
       write(batch, sync);
       boolean wasFailing =
           finishBatch(
-              batch, totals -> totals.withBatch(sync, batch.size()), Optional.empty(), !sync);
+              batch,
+              totals -> totals.withBatch(sync, batch.size(), bytesOf(batch)),
+              Optional.empty(),
+              !sync);
       if (wasFailing) LOG.info("The engine accepts writes again");
       for (Write write : batch) notifyListener(write, WriteListener::stored);
     } catch (RuntimeException | Error e) {

@@ -18,6 +18,7 @@ public record WriterStats(
    * @param batches written batches
    * @param syncedBatches written batches that were synced
    * @param writtenObjects writes in written batches
+   * @param writtenBytes their size, keys and values
    * @param failedBatches batches that the engine failed to write
    * @param lostBuffered writes in failed batches that were acknowledged from memory
    * @param refusedObjects rejected writes
@@ -26,17 +27,19 @@ public record WriterStats(
       long batches,
       long syncedBatches,
       long writtenObjects,
+      long writtenBytes,
       long failedBatches,
       long lostBuffered,
       long refusedObjects) {
 
-    static final Totals NOTHING = new Totals(0, 0, 0, 0, 0, 0);
+    static final Totals NOTHING = new Totals(0, 0, 0, 0, 0, 0, 0);
 
-    Totals withBatch(boolean synced, int objects) {
+    Totals withBatch(boolean synced, int objects, long bytes) {
       return new Totals(
           batches + 1,
           syncedBatches + (synced ? 1 : 0),
           writtenObjects + objects,
+          writtenBytes + bytes,
           failedBatches,
           lostBuffered,
           refusedObjects);
@@ -47,6 +50,7 @@ public record WriterStats(
           batches,
           syncedBatches,
           writtenObjects,
+          writtenBytes,
           failedBatches + 1,
           lostBuffered + lost,
           refusedObjects);
@@ -54,7 +58,13 @@ public record WriterStats(
 
     Totals withRefusal() {
       return new Totals(
-          batches, syncedBatches, writtenObjects, failedBatches, lostBuffered, refusedObjects + 1);
+          batches,
+          syncedBatches,
+          writtenObjects,
+          writtenBytes,
+          failedBatches,
+          lostBuffered,
+          refusedObjects + 1);
     }
   }
 }

@@ -48,7 +48,14 @@ class AdmissionTest {
       kit.spawn(
           Admission.create(
               new Admission.Dependencies(
-                  BOUNDS, 3, stats, writerWaitMicros::get, this::readClock, published::add)));
+                  BOUNDS,
+                  3,
+                  16,
+                  stats,
+                  () -> new Written(0, 0),
+                  writerWaitMicros::get,
+                  this::readClock,
+                  published::add)));
 
   @Test
   void grantsAvailableSliceImmediately() {
@@ -129,13 +136,13 @@ class AdmissionTest {
   }
 
   @Test
-  void fallsToMinimumRateWhenRequestsAreSlow() {
+  void fallsToMinimumRateUnderOverload() {
     pass(8, SECOND);
-    for (int i = 0; i < 8; i++) keepBusy(SECOND, Duration.ofMillis(300));
+    for (int i = 0; i < 8; i++) keepBusy(SECOND, Duration.ofSeconds(3));
     assertThat(view().rate()).isEqualTo(5);
     assertThat(view().reason()).isEqualTo(RateReason.MUCH_TOO_SLOW);
     assertThat(view().throttledFor()).isEqualTo(Duration.ofSeconds(7));
-    assertThat(view().signals().recent().p99()).isGreaterThan(290_000);
+    assertThat(view().signals().recent().p99()).isGreaterThan(2_900_000);
     assertThat(grantedDuring(4, SLICE)).isBetween(4L, 5L);
   }
 
@@ -151,10 +158,10 @@ class AdmissionTest {
   @Test
   void reducesRateWhenWritesWaitForDisk() {
     pass(8, SECOND);
-    writerWaitMicros.set(400_000);
+    writerWaitMicros.set(4_000_000);
     pass(SECOND);
     assertThat(view().reason()).isEqualTo(RateReason.WRITER_BEHIND);
-    assertThat(view().rate()).isEqualTo(500);
+    assertThat(view().rate()).isEqualTo(5);
   }
 
   @Test

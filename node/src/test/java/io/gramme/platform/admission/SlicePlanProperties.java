@@ -44,7 +44,8 @@ class SlicePlanProperties {
             slower(signals.minute(), moreInMinute),
             slower(signals.recent(), moreLately),
             signals.inFlight(),
-            signals.writeQueueMicros() + moreWait);
+            signals.writeQueueMicros() + moreWait,
+            signals.usedRate());
     long now = 1_000 * SECOND;
     assertThat(plan.evaluate(now, slower).rate())
         .isLessThanOrEqualTo(plan.evaluate(now, signals).rate());
@@ -100,16 +101,20 @@ class SlicePlanProperties {
             Arbitraries.of(RateReason.class),
             Arbitraries.longs().between(980 * SECOND, 999 * SECOND),
             Arbitraries.of(true, false))
-        .as((rate, found, cut, held) -> new SlicePlan(BOUNDS, rate, found, cut, held, cut));
+        .as(
+            (rate, found, cut, held) ->
+                new SlicePlan(BOUNDS, rate, found, cut, held, cut, new Baseline(0, 0, cut)));
   }
 
+  /** The signals of a node with background work. */
   @Provide
   Arbitrary<LoadSignals> signals() {
     return Combinators.combine(
             loads(),
             loads(),
             Arbitraries.longs().between(0, 3),
-            Arbitraries.longs().between(0, 300_000))
+            Arbitraries.longs().between(0, 300_000),
+            Arbitraries.integers().between(10, 3_000))
         .as(LoadSignals::new);
   }
 
@@ -117,7 +122,7 @@ class SlicePlanProperties {
   Arbitrary<LoadSignals> overloads() {
     return signals()
         .filter(s -> s.recent().count() > 0 && s.recent().p99() > 2 * 50_000)
-        .map(s -> new LoadSignals(s.minute(), s.recent(), s.inFlight(), 0));
+        .map(s -> new LoadSignals(s.minute(), s.recent(), s.inFlight(), 0, s.usedRate()));
   }
 
   private static Arbitrary<ForegroundLatency> loads() {

@@ -57,6 +57,7 @@ class SlicePlanSimulationProperties {
         new ForegroundLatency(
             reads.tailSince(now, plan.recentSinceNanos(now)), Latency.Tail.NOTHING),
         reads.inFlight(),
-        0);
+        0,
+        plan.rate());
   }
 }

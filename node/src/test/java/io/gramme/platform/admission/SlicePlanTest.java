@@ -23,6 +23,9 @@ class SlicePlanTest {
   private static final long NOW = 100 * SECOND;
   private static final SlicePlan.Bounds BOUNDS = new SlicePlan.Bounds(50_000, 100_000, 5, 2_000);
 
+  /** Background work uses its whole rate. */
+  private static final int ALL = 2_000;
+
   @ParameterizedTest
   @CsvSource({
     "49, 49, FAST, 850",
@@ -43,7 +46,7 @@ class SlicePlanTest {
   @Test
   void halvesRateWhenWritesWaitForDisk() {
     LoadSignals behind =
-        new LoadSignals(millis(1), millis(1), 0, TimeUnit.MILLISECONDS.toMicros(100) + 1);
+        new LoadSignals(millis(1), millis(1), 0, TimeUnit.MILLISECONDS.toMicros(100) + 1, ALL);
     assertThat(at(800).evaluate(NOW, behind).reason()).isEqualTo(WRITER_BEHIND);
     assertThat(at(800).evaluate(NOW, behind).rate()).isEqualTo(400);
   }
@@ -51,8 +54,28 @@ class SlicePlanTest {
   @Test
   void halvesRateWhenOnlyWritesAreSlow() {
     ForegroundLatency mixed = new ForegroundLatency(new Tail(1_000_000, 900), new Tail(3, 101_000));
-    assertThat(at(800).evaluate(NOW, new LoadSignals(mixed, mixed, 0, 0)).reason())
+    assertThat(at(800).evaluate(NOW, new LoadSignals(mixed, mixed, 0, 0, ALL)).reason())
         .isEqualTo(MUCH_TOO_SLOW);
+  }
+
+  @Test
+  void halvesTheRateThatWasUsed() {
+    var slow = new LoadSignals(millis(200), millis(200), 0, 0, 100);
+    assertThat(at(2_000).evaluate(NOW, slow).rate()).isEqualTo(50);
+  }
+
+  @Test
+  void growsWhileTheDiskIsAsSlowAsWithoutBackgroundWork() {
+    SlicePlan plan = at(5).evaluate(NOW, new LoadSignals(millis(1), millis(1), 0, 300_000, 5));
+    assertThat(plan.rate()).isEqualTo(30);
+    assertThat(
+            plan.evaluate(NOW + SECOND, new LoadSignals(millis(1), millis(1), 0, 300_000, 30))
+                .rate())
+        .isEqualTo(55);
+    assertThat(
+            plan.evaluate(NOW + SECOND, new LoadSignals(millis(1), millis(1), 0, 400_000, 30))
+                .rate())
+        .isEqualTo(15);
   }
 
   @Test
@@ -63,21 +86,21 @@ class SlicePlanTest {
 
   @Test
   void isNotIdleWhenRequestsHang() {
-    LoadSignals hung = new LoadSignals(millis(1), ForegroundLatency.NONE, 3, 0);
+    LoadSignals hung = new LoadSignals(millis(1), ForegroundLatency.NONE, 3, 0, ALL);
     assertThat(at(800).evaluate(NOW, hung).reason()).isEqualTo(UNKNOWN);
     assertThat(at(800).evaluate(NOW, hung).rate()).isEqualTo(800);
   }
 
   @Test
   void isIdleAfterMinuteWithoutResponse() {
-    LoadSignals lost = new LoadSignals(ForegroundLatency.NONE, ForegroundLatency.NONE, 1, 0);
+    LoadSignals lost = new LoadSignals(ForegroundLatency.NONE, ForegroundLatency.NONE, 1, 0, ALL);
     assertThat(at(800).evaluate(NOW, lost).reason()).isEqualTo(IDLE);
   }
 
   @Test
   void keepsRateWithoutResponsesAfterReduction() {
     SlicePlan cut = at(800).evaluate(NOW, signals(1, 200));
-    LoadSignals silent = new LoadSignals(millis(1), ForegroundLatency.NONE, 0, 0);
+    LoadSignals silent = new LoadSignals(millis(1), ForegroundLatency.NONE, 0, 0, ALL);
     assertThat(cut.evaluate(NOW + 4 * SECOND, silent).reason()).isEqualTo(UNKNOWN);
     assertThat(cut.evaluate(NOW + 5 * SECOND, silent).reason()).isEqualTo(IDLE);
   }
@@ -119,11 +142,11 @@ class SlicePlanTest {
   }
 
   private static SlicePlan at(int rate) {
-    return new SlicePlan(BOUNDS, rate, FAST, 0, false, 0);
+    return new SlicePlan(BOUNDS, rate, FAST, 0, false, 0, new Baseline(0, 0, 0));
   }
 
   private static LoadSignals signals(long minuteMillis, long recentMillis) {
-    return new LoadSignals(millis(minuteMillis), millis(recentMillis), 0, 0);
+    return new LoadSignals(millis(minuteMillis), millis(recentMillis), 0, 0, ALL);
   }
 
   private static ForegroundLatency millis(long p99) {

@@ -29,7 +29,7 @@ class SliceQueueProperties {
       last.put(next.kind(), next.requester());
     }
     assertThat(served).hasSameSizeAs(asks);
-    assertThat(queue.isEmpty()).isTrue();
+    assertThat(queue.hasAny(any -> true)).isFalse();
   }
 
   /** Between two slices for one kind, every other waiting kind receives one. */
@@ -38,8 +38,8 @@ class SliceQueueProperties {
     SliceQueue<Integer> queue = new SliceQueue<>(asks.size() + 1);
     for (int i = 0; i < asks.size(); i++) queue.add(asks.get(i), i);
     Map<WorkKind, Integer> passedOver = new EnumMap<>(WorkKind.class);
-    while (!queue.isEmpty()) {
-      WorkKind served = queue.next().orElseThrow().kind();
+    while (queue.hasAny(any -> true)) {
+      WorkKind served = queue.next(any -> true).orElseThrow().kind();
       passedOver.put(served, 0);
       for (WorkKind kind : WorkKind.values()) {
         if (kind == served || queue.waiting(kind) == 0) continue;
@@ -61,16 +61,16 @@ class SliceQueueProperties {
   @Example
   void returnsNothingWithoutRequests() {
     SliceQueue<Integer> queue = new SliceQueue<>(LIMIT);
-    assertThat(queue.isEmpty()).isTrue();
-    assertThat(queue.next()).isEmpty();
+    assertThat(queue.hasAny(any -> true)).isFalse();
+    assertThat(queue.next(any -> true)).isEmpty();
   }
 
   private static List<Next<Integer>> drain(SliceQueue<Integer> queue) {
     List<Next<Integer>> served = new ArrayList<>();
-    Optional<Next<Integer>> next = queue.next();
+    Optional<Next<Integer>> next = queue.next(any -> true);
     while (next.isPresent()) {
       served.add(next.get());
-      next = queue.next();
+      next = queue.next(any -> true);
     }
     return served;
   }

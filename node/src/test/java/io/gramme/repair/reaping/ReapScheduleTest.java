@@ -12,6 +12,7 @@ import io.gramme.repair.reaping.ReapSchedule.Page;
 import io.gramme.repair.reaping.ReapSchedule.Proof;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,33 @@ class ReapScheduleTest {
   }
 
   @Test
+  void repeatsAFailedPageWhileEarlierOnesWait() {
+    ReapSchedule schedule = schedule(1_000);
+    Page second = schedule.onProven(schedule.onTick(NOW).get(0), MORE, NOW).get(0);
+    schedule.onFailed(second);
+    schedule.onStopped(second);
+    assertThat(untilRetry(schedule)).extracting(Page::after).containsExactly(MORE.next());
+  }
+
+  @Test
+  void leavesAFailedFirstPageToTheNextScan() {
+    ReapSchedule schedule = schedule(1_000);
+    Page first = schedule.onTick(NOW).get(0);
+    schedule.onFailed(first);
+    schedule.onStopped(first);
+    assertThat(untilRetry(schedule)).isEmpty();
+  }
+
+  @Test
+  void continuesBehindTombstonesThatAPrimaryLacks() {
+    ReapSchedule schedule = schedule(1_000);
+    Page first = schedule.onTick(NOW).get(0);
+    schedule.onSkipped(first, MORE.next());
+    schedule.onStopped(first);
+    assertThat(schedule.onTick(NOW)).extracting(Page::after).containsExactly(MORE.next());
+  }
+
+  @Test
   void beginsFourTimesTheLimitOfRoundsPerTick() {
     ReapSchedule schedule = schedule(2);
     Deque<Page> proving = new ArrayDeque<>(schedule.onTick(NOW));
@@ -60,7 +88,7 @@ class ReapScheduleTest {
   void beginsNoRoundWhileWaitingOnesFillTheirMemory() {
     ReapSchedule schedule = schedule(1);
     List<Page> pages = schedule.onTick(NOW);
-    Proof large = new Proof(MORE.next(), (int) ReapSchedule.MAX_WAITING_BYTES);
+    Proof large = new Proof(MORE.next(), 32 << 20);
     assertThat(schedule.onProven(pages.get(0), large, NOW)).isEmpty();
     schedule.onStopped(pages.get(0));
     assertThat(schedule.onTick(NOW)).hasSize(1);
@@ -69,8 +97,16 @@ class ReapScheduleTest {
   private static ReapSchedule schedule(int roundsLimit) {
     ReapSchedule schedule =
         new ReapSchedule(
-            new NodeId("ann"), new TombstoneSettings(MINUTE, MINUTE, MINUTE, 256, roundsLimit));
+            new NodeId("ann"),
+            new TombstoneSettings(MINUTE, MINUTE, MINUTE, 256, roundsLimit),
+            ReapSchedule.Capacity.of(2, 256 << 20));
     schedule.onRing(Ring.of(RingVersion.first(List.of(Member.of(new NodeId("ann"))), 8, 1)));
     return schedule;
+  }
+
+  private static List<Page> untilRetry(ReapSchedule schedule) {
+    List<Page> pages = new ArrayList<>();
+    for (int i = 0; i < ReapSchedule.RETRY_TICKS; i++) pages.addAll(schedule.onTick(NOW));
+    return pages;
   }
 }

@@ -16,6 +16,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
 import io.gramme.platform.admission.FreeAdmission;
+import io.gramme.platform.stats.NodeStats;
 import io.gramme.repair.WorkerActor;
 import io.gramme.repair.antientropy.TwoReplicasFixture;
 import io.gramme.repair.scanning.ExpiryPlan;
@@ -85,7 +86,9 @@ class ReapingTest extends TwoReplicasFixture {
     startAntiEntropy();
     setPeers(true);
     var expiry = new NodeSettings.ExpirySettings(Duration.ofSeconds(1), Duration.ZERO, 16);
-    startScanner(new ExpiryPlan(expiry, () -> Removal.USUAL));
+    startScanner(
+        new ExpiryPlan(
+            expiry, new ExpiryPlan.Lane(0, 1), () -> Removal.USUAL, new NodeStats(0).backlogs()));
     var reaps =
         new RunningReaps.Dependencies(
             antiEntropy.narrow(),
@@ -93,6 +96,7 @@ class ReapingTest extends TwoReplicasFixture {
                 kit.system(), ANN, ann, kit.spawn(hints(ANN, 0)), kit.system().ignoreRef()),
             new NodeSettings.TombstoneSettings(
                 Duration.ofMillis(1), Duration.ofMillis(1), Duration.ofMillis(500), 16, 8),
+            ReapSchedule.Capacity.of(2, 256 << 20),
             TIMEOUT,
             e -> {
               throw e;

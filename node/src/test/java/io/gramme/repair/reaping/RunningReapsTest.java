@@ -11,6 +11,7 @@ import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingVersion;
+import io.gramme.platform.stats.Backlogs;
 import io.gramme.repair.QueueHost;
 import io.gramme.repair.ReplyTo;
 import io.gramme.replica.hints.HintProtocol;
@@ -49,6 +50,7 @@ class RunningReapsTest {
               new ReplyTo<>(command -> {}),
               peers -> members,
               new TombstoneSettings(LONG, LONG, Duration.ofMillis(1), 16, 8),
+              ReapSchedule.Capacity.of(2, 256 << 20),
               LONG,
               failures::add,
               view -> {}));
@@ -69,6 +71,16 @@ class RunningReapsTest {
     assertThat(counted).containsExactly(1);
     host.fireTimers();
     assertThat(reaps.view().blockedRounds()).as("rounds that reach their deadline").isOne();
+  }
+
+  @Test
+  void reportsABacklogUntilItsPartitionsChange() {
+    begin();
+    host.respond();
+    host.fireTimers();
+    assertThat(host.node().stats().backlogs().seconds()).containsOnlyKeys(Backlogs.Work.REAPING);
+    reaps.onRing(Ring.of(ring.version().next(ANN, 1, List.of(Member.of(ANN)), ring.marks())));
+    assertThat(host.node().stats().backlogs().seconds()).isEmpty();
   }
 
   @Test

@@ -55,7 +55,8 @@ class ScanRunnerTest {
             () -> 1,
             new NodeStats(0, Duration.ofDays(1)));
     var settings = new ExpirySettings(Duration.ofMillis(1), Duration.ofMillis(MARGIN), SLICE);
-    var plan = new ExpiryPlan(settings, removal::get);
+    var plan =
+        new ExpiryPlan(settings, new ExpiryPlan.Lane(0, 1), removal::get, node.stats().backlogs());
     var scanner =
         WorkerActor.create(
             new WorkerActor.Dependencies(node, vnodes.getRef(), admission.getRef()),

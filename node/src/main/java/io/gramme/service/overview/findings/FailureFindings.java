@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Finds the members at which requests fail. Members with the same cause share a problem. */
 record FailureFindings(ClusterState cluster) {
@@ -16,13 +17,13 @@ record FailureFindings(ClusterState cluster) {
 
   private record Repair(String cause, String advice, String command) {}
 
-  List<Problem> problems() {
+  List<Problem> problems(Predicate<String> causes) {
     Map<String, List<Failing>> byCause = new TreeMap<>();
     for (MemberState member : cluster.members())
       member
           .report()
           .failures()
-          .filter(RequestFailures::isProblem)
+          .filter(it -> it.isProblem() && causes.test(it.cause()))
           .ifPresent(
               it ->
                   byCause

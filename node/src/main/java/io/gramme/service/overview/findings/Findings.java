@@ -32,6 +32,7 @@ public record Findings(ClusterState cluster) {
     found.addAll(new VoteFindings(cluster, ring).problems());
     found.addAll(new KeyFindings(cluster).problems());
     found.addAll(new LateFindings(cluster).problems());
+    found.addAll(new BacklogFindings(cluster).problems());
     found.addAll(new ExperienceFindings(cluster).problems());
     new BlockedTransfers(cluster, ring).problem().ifPresent(found::add);
     addFailingTransfers(found);

@@ -3,10 +3,12 @@ package io.gramme.service.overview.findings;
 import io.gramme.documents.overview.IndexBuild;
 import io.gramme.documents.overview.Problem;
 import io.gramme.documents.overview.StopVerdict;
+import io.gramme.documents.overview.StoredHints;
 import io.gramme.service.overview.findings.FailingRequests.Affected;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /**
  * Decides whether an operator can stop one member now, for example for an upgrade. Every bucket
@@ -35,7 +37,7 @@ public record StopCheck(
 
   /**
    * The reasons for a caller without credentials, which accepts the failures that every stop
-   * causes. They name no bucket.
+   * causes. It waits for their end, so they leave out an overload. They name no bucket.
    */
   public List<String> publicReasons() {
     List<String> reasons = new ArrayList<>();
@@ -44,16 +46,19 @@ public record StopCheck(
         if (!member.isServing()) reasons.add(member.id() + " is " + member.condition() + ".");
       reasons.add("Without " + node + ", requests fail. The command upgrade-check names them.");
     }
-    reasons.addAll(passingReasons());
+    reasons.addAll(
+        passingReasons(new ExperienceFindings(cluster).apartFromOverload(), this::lastingHints));
     return reasons;
   }
 
   /** The reasons that end by themselves, or with a repair. */
-  private List<String> passingReasons() {
+  private List<String> passingReasons(
+      List<Problem> experienced, ToLongFunction<MemberState> hints) {
     List<String> reasons = new ArrayList<>();
     if (cluster.isStarting()) reasons.add(node + " is starting. Repeat this check.");
     if (!isSettled) reasons.add("Transfers are in progress.");
-    for (MemberState member : cluster.members()) addReasons(reasons, member);
+    for (MemberState member : cluster.members())
+      addReasons(reasons, member, new Count(hints.applyAsLong(member), "hint"));
     // An enrolment needs all other replicas, and the stopped one may not return.
     cluster
         .ring()
@@ -61,16 +66,26 @@ public record StopCheck(
         .filter(votes -> !List.of(node).containsAll(votes.enrolling()))
         .ifPresent(votes -> reasons.add(votes.sentence()));
     // A restart can be the repair of a problem that only this member has.
-    for (Problem problem : new ExperienceFindings(cluster).problems())
+    for (Problem problem : experienced)
       if (!problem.members().equals(List.of(node))) reasons.add(problem.text());
     return reasons;
   }
 
+  private long lastingHints(MemberState target) {
+    if (!target.isServing()) return target.hintsWaiting();
+    return target.hintsWaiting()
+        - cluster.members().stream()
+            .map(it -> it.report().hints().target(target.id()))
+            .filter(StoredHints.Target::isTransient)
+            .mapToLong(StoredHints.Target::hints)
+            .sum();
+  }
+
   /** A replica that still lacks data must not be the only one that remains. */
-  private void addReasons(List<String> reasons, MemberState member) {
+  private void addReasons(List<String> reasons, MemberState member, Count hints) {
     if (member.isServing() && member.report().isEmpty() && !member.isEarlier())
       reasons.add(member.id() + " has not reported its state in time. Repeat this check.");
-    Count hints = new Count(member.hintsWaiting(), "hint");
+
     if (hints.number() > 0)
       reasons.add(hints + hints.verb(" waits", " wait") + " for " + member.id() + ".");
     if (member.report().hints().isCounting())
@@ -107,7 +122,8 @@ public record StopCheck(
 
   /** The result of the check. */
   public StopVerdict verdict() {
-    List<String> passing = passingReasons();
+    List<String> passing =
+        passingReasons(new ExperienceFindings(cluster).problems(), MemberState::hintsWaiting);
     List<String> reasons = reasons(passing);
     boolean canStopWithFailures = without.equals(unavoidable) && passing.isEmpty();
     return new StopVerdict(

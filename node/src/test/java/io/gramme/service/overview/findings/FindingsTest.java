@@ -77,6 +77,17 @@ class FindingsTest {
   }
 
   @Test
+  void namesABacklogOfFifteenMinutesWithItsRemedy() {
+    Problem problem =
+        reported(
+            "backlog_seconds", Map.of("reaping", 900, "expiry", 899, "of a later version", 900));
+    assertThat(problem.kind()).isEqualTo("backlog_grows");
+    assertThat(problem.text()).isEqualTo("The reaping of tombstones does not catch up at cat.");
+    assertThat(problem.sinceMillis()).isEqualTo(NOW - 900_000);
+    assertThat(problem.advice()).contains("bring back or remove a missing member");
+  }
+
+  @Test
   void describesUnreachableMember() {
     Problem problem =
         only(cluster(ONE_DOWN, ANN, BOB, member("cat", Condition.UNREACHABLE, 1_579, Map.of())));

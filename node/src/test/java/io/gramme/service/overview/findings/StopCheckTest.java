@@ -12,6 +12,8 @@ import io.gramme.documents.overview.MemberReport;
 import io.gramme.service.overview.findings.MemberState.Condition;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StopCheckTest {
 
@@ -51,6 +53,27 @@ class StopCheckTest {
     FailingRequests always = TWO_DOWN.failing();
     assertThat(new StopCheck(cluster(WHOLE, ANN), "ann", true, always, always).publicReasons())
         .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"overload, 0", "timeout, 0", "quorum, 1", "disk, 1"})
+  void publicReasonsLeaveOutAnOverload(String cause, int reasons) {
+    var failures = Map.of("failed", 50, "requests", 100, "cause", cause);
+    StopCheck check =
+        check(cluster(WHOLE, ANN, member("bob", Map.of("failures", failures))), ONE_DOWN);
+    assertThat(check.publicReasons()).hasSize(reasons);
+    assertThat(check.verdict().reasons()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, UP, 0", "false, UP, 1", "true, NOT_READY, 1"})
+  void publicReasonsLeaveOutTransientHints(boolean isTransient, Condition target, int reasons) {
+    var hints = Map.of("targets", Map.of("cat", Map.of("hints", 7, "transient", isTransient)));
+    MemberState cat = member("cat", target, 7, Map.of());
+    StopCheck check =
+        check(cluster(WHOLE, ANN, member("bob", Map.of("hints", hints)), cat), ONE_DOWN);
+    assertThat(check.publicReasons()).hasSize(reasons);
+    assertThat(check.verdict().reasons()).containsExactly("7 hints wait for cat.");
   }
 
   @Test
