@@ -189,10 +189,10 @@ final class ActorFactory {
             dependencies.view()::publishAdmission));
   }
 
-  /** Delivery reads hints when half of its window is free. */
+  /** A slice has up to 32 hints, and they must leave much faster than they have come. */
   private int keysPerSlice() {
     NodeSettings.Repair repair = dependencies.settings().repair();
-    int hints = Math.max(1, dependencies.settings().hints().window() / 2);
+    int hints = Math.max(1, Math.min(32, dependencies.settings().hints().window()) / 2);
     return Math.min(
         hints, Math.min(repair.expiry().sliceLimit(), repair.tombstones().sliceLimit()));
   }

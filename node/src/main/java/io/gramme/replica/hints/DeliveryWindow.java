@@ -20,7 +20,14 @@ public record DeliveryWindow(Bounds bounds, SortedMap<Long, Sent> outstanding, P
    * @param windowBytes the maximum size; the last hint may exceed it
    * @param timeoutMillis the timeout of each hint
    */
-  public record Bounds(int window, long windowBytes, long timeoutMillis) {}
+  public record Bounds(int window, long windowBytes, long timeoutMillis) {
+    /**
+     * A large window covers a long round trip. It takes several slices, so that each stays small.
+     */
+    int hintsPerSlice() {
+      return Math.max(32, window / 8);
+    }
+  }
 
   /**
    * A hint in flight.
@@ -104,15 +111,16 @@ public record DeliveryWindow(Bounds bounds, SortedMap<Long, Sent> outstanding, P
     return outstanding.isEmpty();
   }
 
-  /** Whether the window has enough room to read more hints: half of it, by number and by bytes. */
+  /** Whether the window has enough room to read more hints: a slice or half of it. */
   boolean isOpen() {
     return remainingHints() > 0
-        && remainingHints() >= limit() / 2
+        && remainingHints() >= Math.min(bounds.hintsPerSlice(), limit() / 2)
         && remainingBytes() >= bounds.windowBytes() / 2;
   }
 
+  /** The hints that the next slice may send. */
   int remainingHints() {
-    return limit() - outstanding.size();
+    return Math.min(bounds.hintsPerSlice(), limit() - outstanding.size());
   }
 
   /** The bytes that may still be sent; negative if the last hint exceeded the limit. */
