@@ -32,6 +32,15 @@ start_etcd() {
   disown
 }
 
+start_etcd_members() {
+  local i
+  complain "starting etcd"
+  for i in $(seq "${#ETCD_ADDRESSES[@]}"); do
+    start_etcd "$DIR/etcd" "$DIR/e$i" "${ETCD_ADDRESSES[i - 1]}"
+    cat "$DIR/e$i/pid" >>"$DIR/pids-etcd"
+  done
+}
+
 # Whether a member listens, and reaches a leader: is_etcd_ready DIR ADDRESS
 # Its log shows the first, because a connection could reach another program that has the port.
 is_etcd_ready() {
@@ -41,7 +50,7 @@ is_etcd_ready() {
 
 await_etcd() {
   local i
-  for i in 1 2 3; do await_peer etcd "$DIR/e$i" is_etcd_ready "$DIR/e$i" "${ETCD_ADDRESSES[i - 1]}"; done
+  for i in $(seq "${#ETCD_ADDRESSES[@]}"); do await_peer etcd "$DIR/e$i" is_etcd_ready "$DIR/e$i" "${ETCD_ADDRESSES[i - 1]}"; done
 }
 
 # Creates the consistent type, and waits until the replicas of all partitions vote: create_consistent_type RUN_DIR
@@ -57,19 +66,14 @@ create_consistent_type() {
 measure_etcd() {
   # shellcheck disable=SC2034 # The functions of scripts/compare read them.
   local others=(etcd) names=(get put)
-  local i
   launcher_flags
   require_test_classpath ycsb client
   install_etcd "$DIR/etcd"
-  start_this_store
+  start_this_store 3
   # shellcheck disable=SC2154 # start_this_store sets it.
   create_consistent_type "${runs[0]}"
   load ConsistentBinding
-  complain "starting etcd"
-  for i in 1 2 3; do
-    start_etcd "$DIR/etcd" "$DIR/e$i" "${ETCD_ADDRESSES[i - 1]}"
-    cat "$DIR/e$i/pid" >>"$DIR/pids-etcd"
-  done
+  start_etcd_members
   use etcd
   load EtcdBinding
   run_turns >"$BESIDE_ETCD"

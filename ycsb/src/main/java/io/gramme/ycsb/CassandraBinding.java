@@ -9,6 +9,7 @@ import com.datastax.oss.driver.api.core.cql.BoundStatementBuilder;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.loadbalancing.NodeDistance;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -62,6 +63,13 @@ public final class CassandraBinding extends StoreBinding {
         CqlSession.builder()
             .addContactPoints(nodes)
             .withLocalDatacenter("datacenter1")
+            // Without a distance, the driver chooses one.
+            .withNodeDistanceEvaluator(
+                (node, local) ->
+                    usesOnlyGivenNodes()
+                            && !nodes.contains(node.getBroadcastRpcAddress().orElseThrow())
+                        ? NodeDistance.IGNORED
+                        : null)
             .withConfigLoader(
                 DriverConfigLoader.programmaticBuilder()
                     .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, TIMEOUT)

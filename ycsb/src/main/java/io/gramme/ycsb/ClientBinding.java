@@ -1,6 +1,7 @@
 package io.gramme.ycsb;
 
 import io.gramme.client.ClientSettings;
+import io.gramme.client.Coordination;
 import io.gramme.client.Credentials;
 import io.gramme.client.GrammeClient;
 import io.gramme.client.GrammeException;
@@ -42,7 +43,10 @@ abstract class ClientBinding extends StoreBinding {
 
   @Override
   public void init() {
-    client = SHARED.acquire(() -> GrammeClient.connect(settings(getProperties())));
+    Coordination coordination =
+        usesOnlyGivenNodes() ? Coordination.SERVER_DRIVEN : Coordination.CLIENT_DRIVEN;
+    client =
+        SHARED.acquire(() -> GrammeClient.connect(settings(getProperties()).with(coordination)));
   }
 
   @Override

@@ -70,4 +70,9 @@ abstract class StoreBinding extends DB {
       Vector<HashMap<String, ByteIterator>> result) {
     return Status.NOT_IMPLEMENTED;
   }
+
+  /** Whether the client must send nothing to the other members, such as an ill one. */
+  final boolean usesOnlyGivenNodes() {
+    return Boolean.parseBoolean(getProperties().getProperty("only-given-nodes"));
+  }
 }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The results of {@code scripts/bench --ill}. */
+/** The results of {@code scripts/bench --ill} and {@code scripts/compare ill}. */
 @Command(
     name = "ill-report",
     description = "Prints the requests that miss the SLA, for each phase of some runs.",
