@@ -112,7 +112,10 @@ public sealed interface ConsensusRound
         ConsensusProgress progress, Votes votes, Now now) {
       Refusal why = new Refusal.NoMajority(votes.obstacles());
       boolean isWorthRetry = progress.hasProposed() || votes.isWorthRetry();
-      if (!isWorthRetry || !progress.canRetry(now.nanos())) return Finished.refused(progress, why);
+      if (!isWorthRetry || !progress.canRetry(now.nanos()))
+        return progress.hasProposed() && votes.hasFailedOnDisks()
+            ? Finished.with(new Decision.Refused(new Refusal.FailedOnDisk()))
+            : Finished.refused(progress, why);
       boolean hasLostDuel =
           votes.has(Vote.Denied.OUTBID) && (progress.hasProposed() || progress.attempts() > 1);
       return Step.to(new Idle(progress), new Retry(maxPause(progress, now), hasLostDuel));

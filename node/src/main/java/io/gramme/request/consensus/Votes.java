@@ -79,6 +79,11 @@ public record Votes(ReplicaSet replicas, List<Vote> slots) {
             && hasMajority(vote -> grants(vote) || vote == Denied.OUTBID);
   }
 
+  /** Whether a full or failing disk has helped to prevent a majority. */
+  boolean hasFailedOnDisks() {
+    return has(Denied.DISK_FULL) || has(Denied.DISK_FAILED);
+  }
+
   /** Whether a replica has rejected the phase for a reason that another attempt can remove. */
   boolean isOutdated() {
     return has(Denied.OUTBID) || has(Denied.RING_CHANGED);

@@ -187,8 +187,8 @@ public sealed interface Refusal {
   record OutcomeUnknown() implements Refusal {}
 
   /**
-   * The disk of the coordinator failed during an increment. Its log may contain the version, so no
-   * other node repeats the increment.
+   * The disk of the coordinator failed during an increment, or full or failing disks have rejected
+   * a proposal. A log may contain the version, so no node repeats the write.
    */
   record FailedOnDisk() implements Refusal {}
 

@@ -6,7 +6,9 @@ import io.gramme.core.causality.Siblings;
 import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.merkle.EntryDigest;
 import io.gramme.core.merkle.TreeShape;
+import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Key;
+import io.gramme.core.model.Value;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.entries.ChecksummedValue;
 import java.util.ArrayList;
@@ -90,7 +92,19 @@ record RecordUpdate(
     return (oldBytes - dataBytes >= Math.max(dataBytes, MIN_FREED_BYTES))
         || after.siblings().isEmpty()
         || after.siblings().isDeleted()
-        || after.dots().isVote() && hasSameRevision(before, after);
+        || after.dots().isVote() && (hasSameRevision(before, after) || isReduced(before, after));
+  }
+
+  /** A Redis client frees space by removing entries, and by a first or an earlier expiry. */
+  private static boolean isReduced(LocalRecord before, LocalRecord after) {
+    if (before.siblings().isEmpty()
+        || !(before.siblings().versions().get(0).payload() instanceof Value old)
+        || !(after.siblings().versions().get(0).payload() instanceof Value next)) return false;
+    if (next.data().size() < old.data().size())
+      return next.contentType().startsWith("application/vnd.gramme.redis-");
+    return next.expiry() instanceof Expiry.At end
+        && !old.expiry().hasPassed(end.millis())
+        && next.data().equals(old.data());
   }
 
   /**

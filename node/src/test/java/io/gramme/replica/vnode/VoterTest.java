@@ -243,6 +243,21 @@ class VoterTest extends VoterFixture {
   }
 
   @Test
+  void removesFieldsAndShortensALifetimeOnFullDisk() {
+    Value hash =
+        new Value("application/vnd.gramme.redis-hash", List.of(), Blob.utf8("\1\1a\0\1b\0"));
+    Value smaller = new Value(hash.contentType(), List.of(), Blob.utf8("\1\1a\0"));
+    enrol();
+    answerTo(accept(proposal(5, hash)));
+    fillDisk();
+    assertThat(answerTo(accept(proposal(6, smaller)))).isEqualTo(STORED);
+    assertThat(answerTo(accept(proposal(7, smaller.expiring(new Expiry.At(NOW + 1))))))
+        .isEqualTo(STORED);
+    assertThat(answerTo(accept(proposal(8, smaller.expiring(new Expiry.At(NOW + 2))))))
+        .isEqualTo(refused(Reason.DISK_FULL));
+  }
+
+  @Test
   void omitsContentOfLargeValue() {
     enrol();
     Expiry expiry = new Expiry.At(2 * NOW);

@@ -226,6 +226,13 @@ class ConsensusRoundTest {
   }
 
   @Test
+  void namesTheDisksThatHaveKeptAProposalFromItsMajority() {
+    RoundFixture write = outbidAfterProposal(Condition.NONE).attempt(12).vote(Denied.DISK_FULL, A);
+    assertThat(write.after(LIMITS.request()).timeout().decision())
+        .contains(new Decision.Refused(new Refusal.FailedOnDisk()));
+  }
+
+  @Test
   void namesReplicasThatDoNotVote() {
     RoundFixture write = write(Condition.NONE, MILK);
     write.reach = Reach.of(Set.of(A, B));
