@@ -28,7 +28,6 @@ import io.gramme.redis.RedisServer;
 import io.gramme.redis.change.RedisKind;
 import io.gramme.request.consensus.ChangeKinds;
 import io.gramme.service.ProtobufPort;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
@@ -56,7 +55,7 @@ record FrontEnd(
     RedisPort redis) {
 
   /** Every node runs the changes of all ports, also of those that it does not open. */
-  static final ChangeKinds CHANGE_KINDS = ChangeKinds.with(List.of(new RedisKind()));
+  static final ChangeKinds CHANGE_KINDS = ChangeKinds.with(RedisKind.ALL);
 
   private static final Logger LOG = LoggerFactory.getLogger(FrontEnd.class);
 

@@ -156,13 +156,13 @@ class MirrorTest {
     MirrorPair pair = pairOf("redis", "'gramme_consistent':true");
     try (RedisConnection from = source.connectRedis(0);
         RedisConnection into = target.connectRedis(0)) {
-      from.calls("HSET h a 1", "SADD s x y", "SET n 1", "SET old v");
+      from.calls("HSET h a 1", "SADD s x y", "SET n 1", "SET old v", "ZADD z 1.5 a");
       pair.once();
       from.calls("HINCRBY h a 2", "SREM s x", "INCR n", "EXPIRE n 500", "RENAME old new");
       pair.once();
 
       pair.assertEqualExports();
-      String[] reads = {"HGET h a", "SMEMBERS s", "GET n", "GET old", "GET new"};
+      String[] reads = {"HGET h a", "SMEMBERS s", "GET n", "GET old", "GET new", "ZSCORE z a"};
       assertThat(into.calls(reads)).isEqualTo(from.calls(reads)).anyMatch(it -> it.contains("3"));
     }
   }

@@ -149,8 +149,10 @@ class RedisRingTest {
         bucket + "/changes?cursor=" + ring.read(bucket + "/changes").path("cursor").asText();
     try (RedisConnection redis = ring.connectRedis(0)) {
       ring.change(LocalRing.put(bucket + "/keys/visits", "41"));
-      assertThat(redis.calls("SELECT 7", "INCR visits", "HSET cart tea 2", "TTL cart"))
-          .startsWith("+OK", ":42", ":1")
+      assertThat(
+              redis.calls(
+                  "SELECT 7", "INCR visits", "HSET cart tea 2", "ZADD hits 1.5 a", "TTL visits"))
+          .startsWith("+OK", ":42", ":1", ":1")
           .last()
           .asString()
           .matches(":99..");
@@ -166,8 +168,8 @@ class RedisRingTest {
     LocalRing copy = LocalRing.create(folder.resolve("copy"), 1, 8, 1);
     try (RedisConnection redis = copy.connectRedis(0)) {
       run(copy, "import", file, "--state", folder.resolve("state").toString());
-      assertThat(redis.calls("SELECT 7", "HGETALL cart", "GET visits"))
-          .containsExactly("+OK", "*[tea, 2]", "42");
+      assertThat(redis.calls("SELECT 7", "HGETALL cart", "GET visits", "ZSCORE hits a", "TTL hits"))
+          .containsExactly("+OK", "*[tea, 2]", "42", "1.5", ":-1");
       copy = copy.createAgain();
       run(copy, "restore", "--into", copy.address(), "--from", ring.backups().toString());
       try (RedisConnection restored = copy.connectRedis(0)) {
@@ -175,6 +177,7 @@ class RedisRingTest {
         restored.call("SELECT 7");
         LocalRing.until(() -> !restored.call("HGETALL cart").startsWith("-TRYAGAIN"));
         assertThat(restored.call("HGETALL cart")).isEqualTo("*[tea, 2]");
+        LocalRing.until(() -> restored.call("ZSCORE hits a").equals("1.5"));
       }
     } finally {
       copy.stop();

@@ -12,6 +12,7 @@ import io.gramme.documents.Replica;
 import io.gramme.documents.RingStatus;
 import io.gramme.documents.SlowList;
 import io.gramme.platform.stats.FailedRequests;
+import io.gramme.platform.stats.RefusedCommands;
 import io.gramme.platform.stats.SlowRequests;
 import io.gramme.service.status.Admin;
 import java.time.Duration;
@@ -29,6 +30,7 @@ final class FixedAdmin implements Admin {
 
   private final SlowRequests slowRequests = new SlowRequests(Duration.ofMillis(30));
   private final FailedRequests failedRequests = new FailedRequests();
+  private final RefusedCommands refusedCommands = new RefusedCommands(System.nanoTime());
 
   /** The id of an unreachable peer. */
   private static final NodeId CUT_OFF = new NodeId("eve");
@@ -90,6 +92,11 @@ final class FixedAdmin implements Admin {
   @Override
   public FailedRequests failedRequests() {
     return failedRequests;
+  }
+
+  @Override
+  public RefusedCommands refusedCommands() {
+    return refusedCommands;
   }
 
   @Override

@@ -99,6 +99,11 @@ final class MemoryBuckets implements Buckets {
   }
 
   @Override
+  public List<String> membersWithoutSortedSets() {
+    return overwritingMembers;
+  }
+
+  @Override
   public List<String> membersWithoutPatch() {
     return overwritingMembers;
   }

@@ -41,7 +41,11 @@ record RandomCommands(Random random) {
           hmget K F F, hgetall K, hdel K F, hdel K F F F, hexists K F, hlen K, hkeys K, hvals K,
           hincrby K F N, hscan K 0 count 1000, hscan K 0 match GLOB count 1000, sadd K F,
           sadd K F F F, srem K F, srem K F F F, smembers K, sismember K F, scard K,
-          sscan K 0 count 1000, sscan K 0 count 1000 match GLOB
+          sscan K 0 count 1000, sscan K 0 count 1000 match GLOB, zadd K SCORE F,
+          zadd K SCORE F SCORE F SCORE F, zadd K ADD SCORE F SCORE F, zrem K F F, zscore K F,
+          zcard K, zcount K BOUND BOUND, zremrangebyscore K BOUND BOUND,
+          zremrangebyrank K RANK RANK, zrange K RANK RANK RANGE, zrevrange K RANK RANK RANGE,
+          zrange K BOUND BOUND byscore RANGE, zrangebyscore K BOUND BOUND RANGE
           """);
 
   private static final List<String> FOR_SEVERAL_KEYS =
@@ -64,9 +68,21 @@ record RandomCommands(Random random) {
           "IF", List.of("", "", "", "nx", "xx", "gt", "lt", "xx GT", "nx lt", "gt lt", "when"),
           "LIFE", forms("ex S, px MS, exat AT, pxat MSAT, keepttl, ex"),
           "GLOB", forms("*, k*, k?, ?, *1, k[1-2], k[^1], [fg], a\\*, k\\1, *\377, k[, **k*2"),
-          "TYPE", forms("string, hash, set, list"),
+          "TYPE", forms("string, hash, set, zset, list"),
           "DB", forms("0, 0, 0, 0, 255, 256, -1, x"),
           "DIGEST", List.of("0".repeat(40), "short"));
+
+  /** The arguments for sorted sets. Each is a form again. */
+  private static final Map<String, List<String>> OF_SORTED_SETS =
+      Map.of(
+          "SCORE",
+              forms("0, 1, 1, 2, -3, 0.1, 1e2, 1798770000123.25, 1e20, -1e-7, inf, -inf, +5, nan"),
+          "BOUND", forms("-inf, -inf, +inf, +inf, 0, 1, (1, (0.1, 100, (inf, (, x"),
+          "RANK", forms("0, 0, 0, 1, 2, -1, -1, -1, -2, 9, -9, x"),
+          "ADD", forms("nx, xx, gt, lt, ch, ch, xx ch, GT ch, lt xx ch, nx xx, nx gt"),
+          "RANGE",
+              List.of(
+                  "", "", "withscores", "WITHSCORES", "rev", "rev withscores", "limit RANK RANK"));
 
   static final List<String> KEYS = List.of("k1", "k2", "k\377");
   private static final long YEAR_2100_SECONDS = 4_102_444_800L;
@@ -84,6 +100,11 @@ record RandomCommands(Random random) {
       case 7, 8, 9 -> List.of(words(pick(FOR_SEVERAL_KEYS, OUTSIDE_BLOCKS), ""));
       default -> List.of(atomic(key));
     };
+  }
+
+  /** A command for a sorted set. Among other commands, few would find one. */
+  List<String> forSortedSet() {
+    return words(pick(ATOMIC.stream().filter(it -> it.startsWith("z")).toList()), KEYS.get(0));
   }
 
   private List<List<String>> block(Stream<List<String>> commands, List<List<String>> last) {
@@ -135,6 +156,8 @@ record RandomCommands(Random random) {
         case "MS" -> words.add(time(0, 1_000));
         case "AT" -> words.add(time(YEAR_2100_SECONDS, 1));
         case "MSAT" -> words.add(time(YEAR_2100_SECONDS, 1_000));
+        case "SCORE", "BOUND", "RANK", "ADD", "RANGE" ->
+            words.addAll(words(pick(OF_SORTED_SETS.get(word)), key));
         case "IF", "LIFE" -> words.addAll(words(pick(CHOICES.get(word)), key));
         default -> words.add(CHOICES.containsKey(word) ? pick(CHOICES.get(word)) : word);
       }

@@ -79,6 +79,26 @@ class RedisComparisonTest {
     assertThat(scripts).as("scripts that ran to their end").isGreaterThan(STEPS / 20);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void repliesToCommandsForASortedSetAsRedisDoes(int version) {
+    for (RedisConnection each : List.of(ours, theirs)) each.call("HELLO " + version);
+    RandomCommands commands = new RandomCommands(new Random(SEED * 10 + version));
+    for (int step = 0; step < STEPS && differences.size() < MAX_DIFFERENCES; step++)
+      compare(List.of(commands.forSortedSet()));
+    String script =
+        "local t = redis.call('TIME') return {redis.replicate_commands(), #t, #t[1], type(t[2]),"
+            + " table.maxn({1, nil, 3, [7] = 1}), redis.call('zrange', KEYS[1], 0, -1, 'withscores')}";
+    compare(List.of(List.of("eval", script, "1", "k1"), List.of("unwatch")));
+    assertThat(differences).as("-Dgramme.redis.seed=" + SEED).isEmpty();
+  }
+
+  @Test
+  void readsLinesOfTextAsRedisDoes() {
+    String lines = "set k \"a \\x41\\n\\\"\"\r\n get  k \necho 'it\\'s'\r\necho \"\"\r\nQUIT\r\n";
+    assertThat(ours.sendBytes(lines).receive(5)).isEqualTo(theirs.sendBytes(lines).receive(5));
+  }
+
   @Test
   void repliesToExactTimesAndDigestsAsRedisDoes() {
     String digest = theirs.call("SCRIPT LOAD return{KEYS[1],ARGV[1]}");

@@ -180,7 +180,7 @@ class RedisConcurrencyTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"INCRBY b 5", "SET b 1 NX", "LPUSH a 1", "GET", "SELECT 1", "RENAME a b"})
+  @ValueSource(strings = {"INCRBY b 5", "SET b 1 NX", "LPUSH a 1", "GET", "RENAME a b"})
   void abortsBlockWithoutChange(String second) {
     assertThat(redis.calls("MULTI", "SET a 1", second, "EXEC").get(3)).startsWith("-EXECABORT");
     assertThat(redis.call("EXISTS a b")).isEqualTo(":0");
@@ -214,7 +214,38 @@ class RedisConcurrencyTest {
   void keepsTargetOfAnotherClientAfterLogoutDuringRename() {
     other.call("SET a old");
     before("deleteIf", 2, () -> held.get() == 1 ? "DEL a" : "SET b theirs");
-    assertThat(redis.calls("RENAME a b", "GET b")).containsExactly("-ERR no such key", "theirs");
+    assertThat(redis.call("RENAME a b")).startsWith("-ERR outcome unknown");
+    assertThat(redis.call("GET b")).isEqualTo("theirs");
+  }
+
+  @Test
+  void admitsThatAFailedRenameHasOverwrittenItsTarget() {
+    other.call("MSET a draft b page");
+    before("deleteIf", 1, () -> "DEL a");
+    assertThat(redis.call("RENAME a b")).startsWith("-ERR outcome unknown");
+  }
+
+  @Test
+  void renamesAHashThatAnotherClientKeepsChanging() {
+    other.call("HSET a n 0");
+    var renamed = new CompletableFuture<String>();
+    var increments =
+        CompletableFuture.runAsync(
+            () -> {
+              while (!renamed.isDone()) {
+                other.call("HINCRBY a n 1");
+                held.incrementAndGet();
+              }
+            });
+    await().until(() -> held.get() > 3);
+    renamed.complete(redis.call("RENAME a b"));
+    increments.join();
+    assertThat(renamed).isCompletedWithValue("+OK");
+    assertThat(
+            redis.calls("HINCRBY a n 0", "HINCRBY b n 0").stream()
+                .mapToInt(it -> Integer.parseInt(it.substring(1)))
+                .sum())
+        .isEqualTo(held.get());
   }
 
   @Test

@@ -51,7 +51,8 @@ class RedisScriptProperties {
             ChangeTime.at(1),
             Set.copyOf(Task.PERMISSIONS),
             Lifetime.ENDLESS,
-            1 << 20);
+            1 << 20,
+            true);
     return new Eval(form).with(new Script(bytes(script))).apply(Optional.empty(), context);
   }
 

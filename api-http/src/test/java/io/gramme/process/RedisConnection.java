@@ -93,6 +93,11 @@ public final class RedisConnection implements AutoCloseable {
         });
   }
 
+  /** The port of the server. */
+  public int port() {
+    return socket.getPort();
+  }
+
   public String call(String command) {
     return send(command).receive();
   }
@@ -113,7 +118,7 @@ public final class RedisConnection implements AutoCloseable {
   public Frame receiveFrame() {
     String line = checked(this::line);
     char type = line.charAt(0);
-    if ("+-:_".indexOf(type) >= 0 || line.equals("$-1")) return new Frame(line, List.of());
+    if ("+-:_,".indexOf(type) >= 0 || line.equals("$-1")) return new Frame(line, List.of());
     int size = Integer.parseInt(line.substring(1));
     if ("*~%".indexOf(type) >= 0)
       return new Frame(

@@ -24,6 +24,7 @@ import io.gramme.node.Node;
 import io.gramme.pb.PbPort;
 import io.gramme.redis.RedisPort;
 import io.gramme.service.data.KeyValue;
+import io.gramme.service.query.Queries;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -146,6 +147,10 @@ public final class WholeNode {
   /** The store that the ports use. */
   public KeyValue keyValue() {
     return node.services().keyValue();
+  }
+
+  public Queries queries() {
+    return node.services().queries();
   }
 
   /** The probe with which the node reads its peers. */

@@ -44,7 +44,8 @@ public final class RedisPort {
         new SharedLimit(files.connections(settings.maxConnections()), files.marginPerPort());
     try {
       var address = new InetSocketAddress(settings.host().text(), settings.port());
-      acceptor = Optional.of(Acceptor.open(address, places, RedisClient.protocol()));
+      acceptor =
+          Optional.of(Acceptor.open(address, places, RedisClient.protocol(settings.order())));
     } catch (IOException e) {
       throw settings.address().refused(e);
     }

@@ -8,12 +8,14 @@ import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Lifetime;
 import io.gramme.platform.stats.Metric;
+import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.connection.RedisClient;
 import io.gramme.redis.connection.RedisConversation;
 import io.gramme.redis.keys.KeyQueues;
 import io.gramme.redis.keys.ScriptTexts;
 import io.gramme.service.metrics.MetricSample;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -54,18 +56,31 @@ public final class RedisServer {
    * @throws io.gramme.config.SettingRefusedException if the port is in use
    */
   public CompletionStage<Done> bind() {
-    services
-        .metrics()
-        .add(() -> List.of(MetricSample.of(Metric.REDIS_CONNECTIONS, port.connections())));
+    services.metrics().add(this::metrics);
     return port.open(services.shared().files())
         .map(this::serve)
         .orElseGet(() -> CompletableFuture.completedStage(Done.getInstance()));
   }
 
+  private List<MetricSample> metrics() {
+    List<MetricSample> all = new ArrayList<>();
+    all.add(MetricSample.of(Metric.REDIS_CONNECTIONS, port.connections()));
+    for (Reason reason : Reason.values())
+      all.add(
+          new MetricSample(
+              Metric.REDIS_REFUSALS,
+              reason.label(),
+              services.admin().refusedCommands().total(reason)));
+    return all;
+  }
+
   private CompletionStage<Done> serve(Acceptor<RedisClient> acceptor) {
     KeyQueues queues =
         new KeyQueues(
-            services.store(), this::lifetimeOf, () -> services.limits().get().maxValueBytes());
+            services.store(),
+            this::lifetimeOf,
+            () -> services.limits().get().maxValueBytes(),
+            () -> services.buckets().membersWithoutSortedSets().isEmpty());
     ScriptTexts scripts = new ScriptTexts();
     QuorumGate gate = new QuorumGate(acceptor.isListening(), System.nanoTime());
     server.repeat(

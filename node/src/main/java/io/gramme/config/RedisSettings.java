@@ -10,7 +10,15 @@ import io.gramme.core.model.Host;
  * @param port the port; 0 for none
  * @param maxConnections the maximum number of connections, idle ones included
  */
-public record RedisSettings(Host host, int port, int maxConnections) {
+public record RedisSettings(Host host, int port, int maxConnections, Order order) {
+  /** Which commands of a connection for different keys keep their order. */
+  public enum Order {
+    /** Those that a lock needs to protect its value. */
+    LOCKS,
+    FULL,
+    /** None: only the commands for one key do. */
+    KEY
+  }
 
   /**
    * Reads the settings. The default host is that of the HTTP port for clients.
@@ -23,7 +31,8 @@ public record RedisSettings(Host host, int port, int maxConnections) {
     return new RedisSettings(
         gramme.host(gramme.text("redis.host").isEmpty() ? "http.host" : "redis.host"),
         gramme.within("redis.port", 0, ConfigReader.MAX_PORT),
-        gramme.positive("redis.max-connections"));
+        gramme.positive("redis.max-connections"),
+        gramme.choice("redis.order", Order.class));
   }
 
   /** Whether the node opens the port. */

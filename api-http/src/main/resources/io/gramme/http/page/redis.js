@@ -4,14 +4,16 @@ import { count } from './words.js';
 
 const FORMAT = 1;
 const MAX_LENGTH_BITS = 28;
+const SCORE_BYTES = 8;
 const MAX_ENTRIES = 500; // that the page shows
 const MAX_PART = 2000; // bytes that it shows of a name or a value
 const KINDS = new Map([
   ['application/vnd.gramme.redis-hash', 'hash'],
   ['application/vnd.gramme.redis-set', 'set'],
+  ['application/vnd.gramme.redis-sorted-set', 'sorted set'],
 ]);
 
-/** "hash", "set" or undefined. @param {string | null | undefined} contentType */
+/** "hash", "set", "sorted set" or undefined. @param {string | null | undefined} contentType */
 export function redisKind(contentType) {
   return KINDS.get(contentType ?? '');
 }
@@ -23,21 +25,33 @@ export function redisKind(contentType) {
  */
 export function redisEntries(contentType, bytes) {
   const kind = redisKind(contentType);
-  const width = kind === 'hash' ? 2 : 1;
+  const width = kind === 'set' ? 1 : 2;
   const parts = kind ? partsOf(bytes) : undefined;
   if (!parts?.length || parts.length % width) return undefined;
   const size = parts.length / width;
-  const lines = Array.from({ length: Math.min(size, MAX_ENTRIES) }, (_, i) =>
-    parts
-      .slice(width * i, width * (i + 1))
-      .map(readable)
-      .join(': '),
-  );
+  const entries = Array.from({ length: size }, (_, i) => parts.slice(width * i, width * (i + 1)));
+  const lines = kind === 'sorted set' ? scoredLines(entries) : plainLines(entries);
+  if (!lines) return undefined;
   return {
     lines,
     isCut: size > MAX_ENTRIES || parts.some((part) => part.length > MAX_PART),
     title: `Redis ${kind} with ${count(size, kind === 'hash' ? 'field' : 'member')}`,
   };
+}
+
+/** @param {Uint8Array[][]} entries */
+function plainLines(entries) {
+  return entries.slice(0, MAX_ENTRIES).map((entry) => entry.map(readable).join(': '));
+}
+
+/** The members by ascending score. @param {Uint8Array[][]} entries */
+function scoredLines(entries) {
+  if (entries.some(([, score]) => score.length !== SCORE_BYTES)) return undefined;
+  return entries
+    .map(([name, bytes]) => ({ name, score: new DataView(bytes.slice().buffer).getFloat64(0) }))
+    .sort((a, b) => a.score - b.score)
+    .slice(0, MAX_ENTRIES)
+    .map(({ name, score }) => `${readable(name)}: ${score}`);
 }
 
 /** @param {Uint8Array} bytes */

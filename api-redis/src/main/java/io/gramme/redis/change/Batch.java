@@ -6,17 +6,21 @@ import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Expiry;
+import io.gramme.core.model.Feature;
 import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.Value;
 import io.gramme.core.patch.ChangeTime;
+import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.command.KeyCommand;
 import io.gramme.redis.command.KeyCommands;
 import io.gramme.redis.command.KeyContext;
+import io.gramme.redis.command.RefusedCommand;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.Reply;
 import io.gramme.redis.script.Eval;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,15 +28,17 @@ import java.util.Set;
 /**
  * The tasks for one key that run in one read or one change.
  *
- * <p>It runs its first tasks, and at least one. It leaves the others for the next batch when the
- * work or the replies become large. A large task thus delays those of other clients, and never
- * fails them.
+ * <p>It runs its first tasks, and at least one unless a {@link Hold} delays them. It leaves the
+ * others for the next batch when the work or the replies become large. A large task thus delays
+ * those of other clients, and never fails them.
  *
  * @param key the name of the key
  * @param lifetime that of the bucket
  * @param maxValueBytes the size of a string, or of a whole hash or set
+ * @param kind {@link Feature#SORTED_SETS} if all members have it, else {@link Feature#REDIS}
  */
-public record Batch(Blob key, Lifetime lifetime, int maxValueBytes, List<Task> tasks) {
+public record Batch(
+    Feature kind, Blob key, Lifetime lifetime, int maxValueBytes, List<Task> tasks) {
 
   /** The size of the reply to a command or a block. */
   public static final long MAX_REPLY_BYTES = 16 << 20;
@@ -42,7 +48,8 @@ public record Batch(Blob key, Lifetime lifetime, int maxValueBytes, List<Task> t
 
   /** The error for a reply above its limit. */
   public static final Reply.Failure REPLY_TOO_LARGE =
-      Reply.error("a reply has at most " + MAX_REPLY_BYTES + " bytes; read less at a time");
+      Reply.refused(
+          Reason.LIMIT, "a reply has at most " + MAX_REPLY_BYTES + " bytes; read less at a time");
 
   /** The sum of the sizes of the values that the commands of one task find. */
   private static final long MAX_TASK_WORK_BYTES = 64 << 20;
@@ -51,7 +58,8 @@ public record Batch(Blob key, Lifetime lifetime, int maxValueBytes, List<Task> t
   private static final long SHARED_WORK_BYTES = 4 << 20;
 
   private static final Reply TOO_MUCH_WORK =
-      Reply.error(
+      Reply.refused(
+          Reason.LIMIT,
           "the commands of a block read at most "
               + MAX_TASK_WORK_BYTES
               + " bytes of one key, each its whole value; send fewer");
@@ -77,16 +85,25 @@ public record Batch(Blob key, Lifetime lifetime, int maxValueBytes, List<Task> t
         found.isPresent()
                 && found.get().expiry() instanceof Expiry.At end
                 && end.hasPassed(now.nowMillis())
-            ? new ChangeTime(end.millis() - 1, now.clock())
+            ? new ChangeTime(end.millis() - 1, now.clock(), now.micros())
             : now;
-    Optional<Value> value = found;
+    boolean hasSortedSets = kind == Feature.SORTED_SETS;
+    Optional<Value> value = found.map(it -> Hold.at(it, now));
     long maxReplyBytes = tasks.size() > 1 && canWrite() ? SHARED_BYTES : MAX_REPLY_BYTES;
     List<Task.Result> results = new ArrayList<>();
     long workBytes = 0;
     long replyBytes = 0;
     for (Task task : tasks) {
-      Run run =
-          run(task, value, new KeyContext(key, time, task.permissions(), lifetime, maxValueBytes));
+      if (hasSortedSets && Hold.delays(task, value)) break;
+      var context =
+          new KeyContext(
+              key,
+              time.plusMicros(results.size()),
+              task.permissions(),
+              lifetime,
+              maxValueBytes,
+              hasSortedSets);
+      Run run = run(task, value, context);
       workBytes += run.workBytes();
       replyBytes += run.replyBytes();
       if (replyBytes > maxReplyBytes && !results.isEmpty()) break;
@@ -102,6 +119,7 @@ public record Batch(Blob key, Lifetime lifetime, int maxValueBytes, List<Task> t
     Optional<Value> value = before;
     List<Reply> replies = new ArrayList<>(task.commands().size());
     Set<Permission> callNeeds = EnumSet.noneOf(Permission.class);
+    Set<RefusedCommand> refused = new LinkedHashSet<>();
     long workBytes = 0;
     long replyBytes = 0;
     for (Command command : task.commands()) {
@@ -112,18 +130,28 @@ public record Batch(Blob key, Lifetime lifetime, int maxValueBytes, List<Task> t
         Eval.Run script = new Eval(command).apply(value, context);
         workBytes += script.workBytes();
         callNeeds.addAll(script.callNeeds());
+        refused.addAll(script.refused());
         step = script.step();
-      } else step = KeyCommands.ALL.apply(command, value, context);
+      } else if (command.equals(Hold.COMMAND)) step = Hold.begin(value, context.time());
+      else step = KeyCommands.ALL.apply(command, value, context);
       replyBytes += step.reply().memoryBytes();
       if (replyBytes > MAX_REPLY_BYTES) return failed(before, REPLY_TOO_LARGE, callNeeds);
       value = step.value();
-      replies.add(step.reply());
+      RefusedCommand.of(command, step.reply()).ifPresent(refused::add);
+      replies.add(counted(step.reply()));
     }
-    return new Run(value, new Task.Result(replies, callNeeds), workBytes, replyBytes);
+    return new Run(
+        value, new Task.Result(replies, callNeeds, List.copyOf(refused)), workBytes, replyBytes);
   }
 
   private static Run failed(Optional<Value> before, Reply error, Set<Permission> callNeeds) {
-    return new Run(before, new Task.Result(List.of(error), callNeeds), SHARED_WORK_BYTES, 0);
+    var refused = List.of(new RefusedCommand(Reason.LIMIT, "exec"));
+    return new Run(
+        before, new Task.Result(List.of(counted(error)), callNeeds, refused), SHARED_WORK_BYTES, 0);
+  }
+
+  private static Reply counted(Reply reply) {
+    return reply instanceof Reply.Failure it ? new Reply.Failure(it.text()) : reply;
   }
 
   /** The bytes of the change. */
@@ -138,12 +166,13 @@ public record Batch(Blob key, Lifetime lifetime, int maxValueBytes, List<Task> t
                     .writeList(tasks, task -> task.writeTo(out))));
   }
 
-  static Batch decode(Blob bytes) {
+  static Batch decode(Feature kind, Blob bytes) {
     ByteReader in = ByteReader.of(bytes.bytes());
     int format = in.readByte();
     if (format != FORMAT) throw new MalformedBytesException("unknown format of commands " + format);
     Batch batch =
         new Batch(
+            kind,
             in.readBlob(),
             new Lifetime(in.readVarLong()),
             in.readVarInt(),

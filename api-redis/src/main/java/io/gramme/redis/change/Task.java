@@ -4,6 +4,7 @@ import io.gramme.cluster.access.Permission;
 import io.gramme.core.codec.ByteReader;
 import io.gramme.core.codec.ByteWriter;
 import io.gramme.redis.command.KeyCommands;
+import io.gramme.redis.command.RefusedCommand;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.Reply;
 import java.util.EnumSet;
@@ -26,12 +27,14 @@ public record Task(List<Command> commands, Set<Permission> permissions) {
    *
    * @param replies that of each command, or one error for all
    * @param callNeeds the permissions that the calls of its scripts have needed, granted or not
+   * @param refused its refused commands and calls. Their replies no longer show that
    */
-  public record Result(List<Reply> replies, Set<Permission> callNeeds) {
+  public record Result(
+      List<Reply> replies, Set<Permission> callNeeds, List<RefusedCommand> refused) {
 
     /** The result of a task that has not run, or whose replies are lost. */
     public static Result failed(Reply error) {
-      return new Result(List.of(error), Set.of());
+      return new Result(List.of(error), Set.of(), List.of());
     }
   }
 
@@ -41,11 +44,7 @@ public record Task(List<Command> commands, Set<Permission> permissions) {
 
   /** Whether a command may change the key. */
   public boolean canWrite() {
-    for (Command command : commands) {
-      if (!KeyCommands.has(command.name())) return true;
-      Set<Permission> needs = KeyCommands.needs(command);
-      if (needs.contains(Permission.PUT) || needs.contains(Permission.DELETE)) return true;
-    }
+    for (Command command : commands) if (KeyCommands.canWrite(command)) return true;
     return false;
   }
 

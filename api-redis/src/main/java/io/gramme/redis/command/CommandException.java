@@ -1,5 +1,6 @@
 package io.gramme.redis.command;
 
+import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.Reply;
 
@@ -8,11 +9,23 @@ public final class CommandException extends Exception {
 
   private static final long serialVersionUID = 1;
 
+  private final transient Reply.Failure reply;
+
   /**
    * @param text the error, with its code
    */
   public CommandException(String text) {
-    super(text, null, false, false);
+    this(new Reply.Failure(text));
+  }
+
+  public CommandException(Reply.Failure reply) {
+    super(reply.text(), null, false, false);
+    this.reply = reply;
+  }
+
+  /** The error for a command that Redis would run. */
+  public static CommandException refused(Reason reason, String sentence) {
+    return new CommandException(Reply.refused(reason, sentence));
   }
 
   /** An error with the code {@code ERR}. */
@@ -39,6 +52,6 @@ public final class CommandException extends Exception {
   }
 
   public Reply.Failure reply() {
-    return new Reply.Failure(getMessage());
+    return reply;
   }
 }

@@ -2,6 +2,7 @@ package io.gramme.redis.command;
 
 import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.model.Blob;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,8 @@ import java.util.function.BiConsumer;
  * The bytes of a hash or a set: the byte 1, then each name, in a hash followed by its value. Each
  * of these has its length before it, as {@link ByteWriter#writeBlob} writes it. The names ascend as
  * unsigned bytes. A lookup or a change reads the bytes once, and creates no object for the others.
+ *
+ * <p>A sorted set is a hash whose values are scores: eight bytes of IEEE 754, the highest first.
  */
 record Entries(ValueType type, Blob data) {
 
@@ -38,6 +41,7 @@ record Entries(ValueType type, Blob data) {
     while (at.next()) {
       if (from >= 0 && Arrays.compareUnsigned(bytes, from, to, bytes, at.name, at.nameEnd) >= 0)
         return false;
+      if (type == ValueType.ZSET && !at.hasScore()) return false;
       from = at.name;
       to = at.nameEnd;
     }
@@ -85,7 +89,7 @@ record Entries(ValueType type, Blob data) {
       copied = at.start;
       if (change.getValue().isEmpty()) continue;
       out.writeBlob(change.getKey());
-      if (type == ValueType.HASH) out.writeBlob(change.getValue().get());
+      if (type != ValueType.SET) out.writeBlob(change.getValue().get());
     }
     out.writeRaw(slice(copied, data.size()).bytes());
     return new Entries(type, Blob.wrap(out.toByteArray()));
@@ -114,7 +118,7 @@ record Entries(ValueType type, Blob data) {
       name = value;
       nameEnd = end;
       value = end;
-      return type != ValueType.HASH || readPart();
+      return type == ValueType.SET || readPart();
     }
 
     private boolean readPart() {
@@ -128,6 +132,10 @@ record Entries(ValueType type, Blob data) {
         return end <= bytes.length;
       }
       return false;
+    }
+
+    boolean hasScore() {
+      return end - value == Double.BYTES && !Double.isNaN(ByteBuffer.wrap(bytes).getDouble(value));
     }
 
     int compareTo(Blob other) {

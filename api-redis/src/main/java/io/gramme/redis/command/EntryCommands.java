@@ -39,8 +39,8 @@ final class EntryCommands {
     return counted(key, SET, each(command.from(2), Optional.of(Blob.EMPTY)));
   }
 
-  static Step remove(Command command, KeyState key, ValueType type) throws CommandException {
-    return counted(key, type, each(command.from(2), Optional.empty()));
+  static Step remove(List<Blob> names, KeyState key, ValueType type) throws CommandException {
+    return counted(key, type, each(names, Optional.empty()));
   }
 
   private static SortedMap<Blob, Optional<Blob>> each(List<Blob> names, Optional<Blob> value) {

@@ -2,6 +2,7 @@ package io.gramme.redis.command;
 
 import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.model.Blob;
+import io.gramme.platform.stats.RefusedCommands.Reason;
 import java.util.Arrays;
 import java.util.BitSet;
 
@@ -50,7 +51,8 @@ public final class Glob {
       return;
     }
     if (++elements > MAX_ELEMENTS)
-      throw CommandException.of(
+      throw CommandException.refused(
+          Reason.LIMIT,
           "a pattern has at most " + MAX_ELEMENTS + " characters from its first wildcard on");
     BitSet accepted = new BitSet(BYTE_VALUES);
     if (skip('?')) accepted.set(0, BYTE_VALUES);

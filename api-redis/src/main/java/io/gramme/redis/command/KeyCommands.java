@@ -5,11 +5,13 @@ import static io.gramme.cluster.access.Permission.GET;
 import static io.gramme.cluster.access.Permission.PUT;
 import static io.gramme.redis.command.ValueType.HASH;
 import static io.gramme.redis.command.ValueType.SET;
+import static io.gramme.redis.command.ValueType.ZSET;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import io.gramme.cluster.access.Permission;
 import io.gramme.core.model.Value;
+import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.command.KeyCommand.Step;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.Reply;
@@ -36,6 +38,10 @@ public final class KeyCommands {
           ("get mget strlen exists type ttl pttl expiretime pexpiretime set setex psetex mset del"
                   + " unlink expire pexpire expireat pexpireat persist")
               .split(" "));
+
+  private static final Set<String> TAKING = Set.of("setnx", "hsetnx", "getset");
+  private static final Set<String> RELEASING =
+      Set.of("del", "unlink", "getdel", "hdel", "srem", "zrem");
 
   private static final Map<String, Row> ROWS = new HashMap<>();
 
@@ -83,7 +89,7 @@ public final class KeyCommands {
     add("hget", 3, READS, EntryCommands::getField);
     add("hmget", -3, READS, EntryCommands::getFields);
     add("hgetall", 2, READS, EntryCommands::getAll);
-    add("hdel", -3, WRITES, (it, key) -> EntryCommands.remove(it, key, HASH));
+    add("hdel", -3, WRITES, (it, key) -> EntryCommands.remove(it.from(2), key, HASH));
     add("hexists", 3, READS, (it, key) -> EntryCommands.contains(it, key, HASH));
     add("hlen", 2, READS, (it, key) -> EntryCommands.count(key, HASH));
     add("hkeys", 2, READS, (it, key) -> EntryCommands.parts(key, (name, value) -> name));
@@ -91,11 +97,29 @@ public final class KeyCommands {
     add("hincrby", 4, BOTH, EntryCommands::incrementField);
     add("hscan", -3, READS, (it, key) -> EntryCommands.scan(it, key, HASH));
     add("sadd", -3, WRITES, EntryCommands::addMembers);
-    add("srem", -3, WRITES, (it, key) -> EntryCommands.remove(it, key, SET));
+    add("srem", -3, WRITES, (it, key) -> EntryCommands.remove(it.from(2), key, SET));
     add("smembers", 2, READS, EntryCommands::members);
     add("sismember", 3, READS, (it, key) -> EntryCommands.contains(it, key, SET));
     add("scard", 2, READS, (it, key) -> EntryCommands.count(key, SET));
     add("sscan", -3, READS, (it, key) -> EntryCommands.scan(it, key, SET));
+
+    add("zadd", -4, WRITES, SortedSetCommands::add);
+    add("zrem", -3, WRITES, (it, key) -> EntryCommands.remove(it.from(2), key, ZSET));
+    add("zscore", 3, READS, SortedSetCommands::score);
+    add("zcard", 2, READS, (it, key) -> EntryCommands.count(key, ZSET));
+    add("zcount", 4, READS, SortedSetCommands::count);
+    add(
+        "zremrangebyscore",
+        4,
+        WRITES,
+        (it, key) -> SortedSetCommands.remove(MemberRange.byScore(it.word(2), it.word(3)), key));
+    add(
+        "zremrangebyrank",
+        4,
+        WRITES,
+        (it, key) -> SortedSetCommands.remove(MemberRange.byRank(it.word(2), it.word(3)), key));
+    for (String name : List.of("zrange", "zrevrange", "zrangebyscore"))
+      add(name, -4, READS, SortedSetCommands::range);
   }
 
   private KeyCommands() {}
@@ -133,8 +157,25 @@ public final class KeyCommands {
             && Stream.of("nx", "xx", "get").anyMatch(it -> SetOptions.hasOption(command, it)));
   }
 
+  /** Whether a command may change its keys. Any that the table lacks, such as a script, may. */
+  public static boolean canWrite(Command command) {
+    return !has(command.name()) || !needs(command).equals(READS);
+  }
+
+  /** Whether clients take locks with a command of the table. */
+  public static boolean canTakeLock(Command command) {
+    String name = command.name();
+    return TAKING.contains(name) || name.equals("set") && SetOptions.hasOption(command, "nx");
+  }
+
+  /** Whether clients release locks with a command of the table. */
+  public static boolean canReleaseLock(Command command) {
+    return RELEASING.contains(command.name());
+  }
+
   /**
-   * A command of the table as one command for each of its keys, which is then its second word.
+   * A command of the table as one command for each of its keys, which is then its second word. The
+   * list creates them when it is read.
    *
    * @throws CommandException if the number of words is wrong
    */
@@ -149,11 +190,9 @@ public final class KeyCommands {
         };
     if (each == command.size() - 1) return List.of(command);
     if ((command.size() - 1) % each != 0) throw CommandException.arity(name);
-    return Lists.partition(command.from(1), each).stream()
-        .map(
-            words ->
-                new Command(Stream.concat(Stream.of(command.word(0)), words.stream()).toList()))
-        .toList();
+    return Lists.transform(
+        Lists.partition(command.from(1), each),
+        words -> new Command(Stream.concat(Stream.of(command.word(0)), words.stream()).toList()));
   }
 
   private static Step apply(Command command, Optional<Value> value, KeyContext context) {
@@ -165,7 +204,8 @@ public final class KeyCommands {
             "NOPERM this user has no permissions to run the '" + command.name() + "' command");
       for (Command part : split(command))
         if (!part.word(1).equals(context.key()))
-          throw CommandException.of(
+          throw CommandException.refused(
+              Reason.SEVERAL_KEYS,
               "a script can use only its one key: nothing is atomic across keys");
       return row.function().apply(command, new KeyState(value, context));
     } catch (CommandException e) {

@@ -3,6 +3,7 @@ package io.gramme.redis.command;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Value;
+import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.command.KeyCommand.Step;
 import io.gramme.redis.resp.Reply;
 import java.util.List;
@@ -43,6 +44,20 @@ record KeyState(Optional<Value> value, KeyContext context) {
     return value.map(Value::expiry).orElseGet(this::defaultExpiry);
   }
 
+  /**
+   * The expiry that commands see. That of the bucket stands in for eviction, and must not hide from
+   * a rate limit that its key has none yet.
+   */
+  Expiry visibleExpiry() {
+    return value
+        .filter(
+            it ->
+                it.expiry() instanceof Expiry.At at
+                    && at.millis() != ValueMark.DEFAULT_EXPIRY.in(it))
+        .map(Value::expiry)
+        .orElse(Expiry.NEVER);
+  }
+
   Step unchanged(Reply reply) {
     return new Step(value, reply);
   }
@@ -56,9 +71,16 @@ record KeyState(Optional<Value> value, KeyContext context) {
     return stored(new Value(ValueType.STRING.contentType, List.of(), fitting(data), expiry), reply);
   }
 
+  /** A new string without metadata, and with the {@link #keptExpiry}. */
+  Step replaced(Blob data, Reply reply) throws CommandException {
+    return stored(
+        marked(new Value(ValueType.STRING.contentType, List.of(), fitting(data), keptExpiry())),
+        reply);
+  }
+
   /** The value with another expiry. It exists. */
   Step expiring(Expiry expiry, Reply reply) {
-    return stored(value.orElseThrow().expiring(expiry), reply);
+    return stored(ValueMark.DEFAULT_EXPIRY.set(value.orElseThrow(), 0).expiring(expiry), reply);
   }
 
   Step changed(Entries entries, Reply reply) throws CommandException {
@@ -73,7 +95,13 @@ record KeyState(Optional<Value> value, KeyContext context) {
             .filter(it -> ValueType.named(it) == type)
             .orElse(type.contentType);
     List<Value.Attribute> attributes = value.map(Value::attributes).orElse(List.of());
-    return stored(new Value(contentType, attributes, fitting(data), keptExpiry()), reply);
+    return stored(marked(new Value(contentType, attributes, fitting(data), keptExpiry())), reply);
+  }
+
+  private Value marked(Value next) {
+    return next.expiry() instanceof Expiry.At at && !at.equals(visibleExpiry())
+        ? ValueMark.DEFAULT_EXPIRY.set(next, at.millis())
+        : next;
   }
 
   private Step stored(Value next, Reply reply) {
@@ -86,7 +114,8 @@ record KeyState(Optional<Value> value, KeyContext context) {
   private Blob fitting(Blob data) throws CommandException {
     int before = value.map(it -> it.data().size()).orElse(0);
     if (data.size() <= Math.max(context.maxValueBytes(), before)) return data;
-    throw CommandException.of(
+    throw CommandException.refused(
+        Reason.LIMIT,
         "a string, or a whole hash or set, has at most "
             + context.maxValueBytes()
             + " bytes (gramme.http.max-value-bytes)");

@@ -31,7 +31,7 @@ final class LifetimeCommands {
     Set<String> conditions = conditions(command);
     Expiry.At next = form.any(command, 2, key);
     if (key.value().isEmpty()) return key.unchanged(Reply.of(false));
-    long current = key.keptExpiry() instanceof Expiry.At at ? at.millis() : Long.MAX_VALUE;
+    long current = key.visibleExpiry() instanceof Expiry.At at ? at.millis() : Long.MAX_VALUE;
     boolean isSkipped =
         conditions.contains(current == Long.MAX_VALUE ? "xx" : "nx")
             || conditions.contains("gt") && next.millis() <= current
@@ -62,6 +62,6 @@ final class LifetimeCommands {
     if (key.value().isEmpty()) return key.unchanged(Reply.of(-2));
     return key.unchanged(
         Reply.of(
-            key.keptExpiry() instanceof Expiry.At at ? form.amountOf(at, key.nowMillis()) : -1));
+            key.visibleExpiry() instanceof Expiry.At at ? form.amountOf(at, key.nowMillis()) : -1));
   }
 }

@@ -1,9 +1,12 @@
 package io.gramme.redis.command;
 
+import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.resp.Command;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * The commands of Redis 7.0 that the port does not have, each with its reason. A name with a bar is
@@ -13,6 +16,10 @@ public final class Refusals {
 
   private static final int MAX_ARGUMENTS_TEXT = 128;
   private static final Map<String, String> REASONS = new HashMap<>();
+
+  /** Clients try these when they connect, and a single Redis refuses them too. */
+  private static final Set<String> OF_HANDSHAKES =
+      Set.of("cluster", "sentinel", "readonly", "readwrite");
 
   static {
     add(
@@ -27,10 +34,9 @@ public final class Refusals {
             + " spublish pubsub monitor client|tracking client|trackinginfo client|caching"
             + " client|getredir");
     add(
-        "Gramme has no sorted sets, which also hold positions",
-        "zadd zrem zcard zcount zlexcount zscore zmscore zincrby zrank zrevrank zrange"
-            + " zrevrange zrangestore zrangebyscore zrevrangebyscore zrangebylex zrevrangebylex"
-            + " zremrangebyscore zremrangebyrank zremrangebylex zscan zrandmember zpopmin zpopmax"
+        "Gramme has only the commands of sorted sets for windows and semaphores, and no positions",
+        "zlexcount zmscore zincrby zrank zrevrank zrangestore zrevrangebyscore zrangebylex"
+            + " zrevrangebylex zremrangebylex zscan zrandmember zpopmin zpopmax"
             + " zmpop bzpopmin bzpopmax bzmpop zunion zinter zdiff zintercard zunionstore"
             + " zinterstore zdiffstore geoadd geodist geohash geopos georadius georadius_ro"
             + " georadiusbymember georadiusbymember_ro geosearch geosearchstore");
@@ -58,7 +64,7 @@ public final class Refusals {
         "module function fcall fcall_ro eval_ro evalsha_ro");
     add("a script ends at its limits, and its text expires", "script|flush script|kill");
     add("Gramme has no debugger: an error of a script names its line", "script|debug");
-    add("Gramme has no WATCH: use a script, or SET with NX", "watch unwatch");
+    add("Gramme has no WATCH: use a script, or SET with NX", "watch");
     add(
         "it needs a transaction across keys, which Gramme does not have",
         "msetnx renamenx smove copy move swapdb lcs sunion sinter sdiff sintercard"
@@ -88,6 +94,21 @@ public final class Refusals {
     for (String name : names.split(" ")) REASONS.put(name, reason);
   }
 
+  /** The name of a command for logs; empty unless this table or that of the keys has it. */
+  public static Optional<String> knownName(Command command) {
+    String name = command.name();
+    if (command.size() > 1 && REASONS.containsKey(name + "|" + command.option(1)))
+      return Optional.of(name + " " + command.option(1));
+    return Optional.of(name).filter(it -> REASONS.containsKey(it) || KeyCommands.has(it));
+  }
+
+  /** The error for a command that a member of an earlier version could not run. */
+  public static CommandException untilUpgrade() {
+    return CommandException.refused(
+        Reason.RING,
+        "sorted sets, and TIME in scripts, need version 0.5.0 on all members; finish the upgrade");
+  }
+
   /** The reason why a script cannot call a command that is no function of its key. */
   public static String inScript(Command command) {
     return REASONS.getOrDefault(command.name(), "a script calls only the commands for one key");
@@ -97,20 +118,25 @@ public final class Refusals {
   public static CommandException unknown(Command command) {
     String reason =
         REASONS.getOrDefault(command.name(), "with args beginning with: " + arguments(command));
-    return CommandException.of("unknown command '" + command.text(0) + "', " + reason);
+    String sentence = "unknown command '" + command.text(0) + "', " + reason;
+    return OF_HANDSHAKES.contains(command.name())
+        ? CommandException.of(sentence)
+        : CommandException.refused(Reason.COMMAND, sentence);
   }
 
   /** The same for the second word of a command that the port has in part. */
   public static CommandException unknownSubcommand(Command command) {
     String reason = REASONS.get(command.name() + "|" + command.option(1));
-    return CommandException.of(
-        reason == null
-            ? "unknown subcommand '"
+    return reason == null
+        ? CommandException.of(
+            "unknown subcommand '"
                 + command.text(1)
                 + "'. Try "
                 + command.name().toUpperCase(Locale.ROOT)
-                + " HELP."
-            : "unknown command '" + command.text(0) + " " + command.text(1) + "', " + reason);
+                + " HELP.")
+        : CommandException.refused(
+            Reason.COMMAND,
+            "unknown command '" + command.text(0) + " " + command.text(1) + "', " + reason);
   }
 
   private static String arguments(Command command) {

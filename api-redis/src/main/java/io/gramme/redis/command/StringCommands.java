@@ -32,14 +32,14 @@ final class StringCommands {
 
   static Step set(Command command, KeyState key) throws CommandException {
     SetOptions options = SetOptions.ofSet(command);
-    Expiry expiry =
-        options
-            .expiry(key)
-            .orElseGet(options.has("keepttl") ? key::keptExpiry : key::defaultExpiry);
+    Optional<Expiry> expiry = options.expiry(key);
     boolean isSkipped = options.has(key.value().isPresent() ? "nx" : "xx");
     Reply plain = isSkipped ? Reply.Nil.NIL : Reply.Status.OK;
     Reply reply = options.has("get") ? Reply.of(key.string()) : plain;
-    return isSkipped ? key.unchanged(reply) : key.replaced(command.word(2), expiry, reply);
+    if (isSkipped) return key.unchanged(reply);
+    if (expiry.isEmpty() && (options.has("nx") || options.has("keepttl")))
+      return key.replaced(command.word(2), reply);
+    return key.replaced(command.word(2), expiry.orElseGet(key::defaultExpiry), reply);
   }
 
   static Step setMany(Command command, KeyState key) throws CommandException {
@@ -53,10 +53,11 @@ final class StringCommands {
   static Step setIfAbsent(Command command, KeyState key) throws CommandException {
     return key.value().isPresent()
         ? key.unchanged(Reply.of(false))
-        : key.replaced(command.word(2), key.defaultExpiry(), Reply.of(true));
+        : key.replaced(command.word(2), Reply.of(true));
   }
 
   static Step getAndSet(Command command, KeyState key) throws CommandException {
+    if (key.value().isEmpty()) return key.replaced(command.word(2), Reply.Nil.NIL);
     return key.replaced(command.word(2), key.defaultExpiry(), Reply.of(key.string()));
   }
 
@@ -68,7 +69,7 @@ final class StringCommands {
     SetOptions options = SetOptions.ofGetEx(command);
     Reply reply = Reply.of(key.string());
     if (key.value().isEmpty()) return key.unchanged(reply);
-    return key.expiring(options.expiry(key).orElseGet(key::keptExpiry), reply);
+    return options.expiry(key).map(it -> key.expiring(it, reply)).orElse(key.unchanged(reply));
   }
 
   static Step append(Command command, KeyState key) throws CommandException {

@@ -2,7 +2,9 @@ package io.gramme.redis.command;
 
 import io.gramme.core.model.Expiry;
 import io.gramme.core.patch.ChangeTime;
+import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.resp.Command;
+import io.gramme.redis.resp.Reply;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -37,13 +39,13 @@ enum TimeForm {
   /** The expiry in a word. It can have passed. */
   Expiry.At any(Command command, int index, KeyState key) throws CommandException {
     long amount = Decimal.parse(command.word(index));
-    if (amount > LAST_MILLIS / unitMillis || amount < Long.MIN_VALUE / unitMillis)
-      throw invalid(command);
+    if (amount > LAST_MILLIS / unitMillis) throw tooLate(command);
+    if (amount < Long.MIN_VALUE / unitMillis) throw invalid(command);
     long millis = amount * unitMillis;
     ChangeTime time = key.context().time();
     if (!isRelative) millis = time.clock().expiryAt(millis);
     else millis = millis > 0 ? time.after(millis).millis() : time.nowMillis() + millis;
-    if (millis > LAST_MILLIS) throw invalid(command);
+    if (millis > LAST_MILLIS) throw tooLate(command);
     return new Expiry.At(Math.max(1, millis));
   }
 
@@ -54,5 +56,10 @@ enum TimeForm {
 
   private static CommandException invalid(Command command) {
     return CommandException.of("invalid expire time in '" + command.name() + "' command");
+  }
+
+  private static CommandException tooLate(Command command) {
+    return new CommandException(
+        new Reply.Failure(invalid(command).getMessage(), Optional.of(Reason.LIMIT)));
   }
 }

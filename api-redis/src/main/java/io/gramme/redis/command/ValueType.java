@@ -7,7 +7,8 @@ import java.util.Locale;
 enum ValueType {
   STRING("application/octet-stream"),
   HASH("application/vnd.gramme.redis-hash"),
-  SET("application/vnd.gramme.redis-set");
+  SET("application/vnd.gramme.redis-set"),
+  ZSET("application/vnd.gramme.redis-sorted-set");
 
   final String contentType;
 
@@ -23,6 +24,7 @@ enum ValueType {
 
   static ValueType named(String contentType) {
     if (contentType.equals(HASH.contentType)) return HASH;
+    if (contentType.equals(ZSET.contentType)) return ZSET;
     return contentType.equals(SET.contentType) ? SET : STRING;
   }
 

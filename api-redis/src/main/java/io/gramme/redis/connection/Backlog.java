@@ -1,5 +1,6 @@
 package io.gramme.redis.connection;
 
+import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.CommandReader;
 import io.gramme.redis.resp.Reply;
@@ -19,7 +20,8 @@ final class Backlog {
 
   /** The last reply of a connection whose later bytes were dropped. */
   static final Reply OVERFLOW =
-      Reply.error(
+      Reply.refused(
+          Reason.LIMIT,
           "pipeline too long: at most "
               + MAX_BYTES
               + " bytes of commands wait for a client that does not read, and fewer under overload;"

@@ -12,7 +12,9 @@ import io.gramme.redis.command.CommandException;
 import io.gramme.redis.keys.Block;
 import io.gramme.redis.keys.Failures;
 import io.gramme.redis.keys.KeyQueues;
+import io.gramme.redis.keys.Ordering;
 import io.gramme.redis.keys.ScriptTexts;
+import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.CommandReader;
 import io.gramme.redis.resp.Reply;
 import io.gramme.redis.resp.Version;
@@ -33,8 +35,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The commands of one connection, from their bytes to those of their replies. They begin in their
- * order, run at the same time, and keep their places until the socket takes their replies. Only the
- * thread of the connection calls it.
+ * order, run at the same time as far as their {@link Ordering} allows, and keep their places until
+ * the socket takes their replies. Only the thread of the connection calls it.
  *
  * <pre>
  *   read ──▶ wait for places ──▶ check ──▶ run ──▶ encoded ──▶ taken ──▶ sent
@@ -66,7 +68,8 @@ final class Pipeline {
    */
   private record Next(Request request, long bytes) {}
 
-  private record Running(int places, CompletableFuture<byte[]> reply, Account.Part memory) {}
+  private record Running(
+      int places, Ordering ordering, CompletableFuture<byte[]> reply, Account.Part memory) {}
 
   private final Connection<RedisClient> connection;
   private final Conversation.Shell shell;
@@ -146,7 +149,7 @@ final class Pipeline {
     } else if (found.get() instanceof CommandReader.Dropped it) {
       CommandException error =
           it.isTooLarge() ? Block.tooLarge() : new CommandException(Failures.NO_MEMORY.text());
-      next = Optional.of(new Next(Request.rejected(error), 0));
+      next = Optional.of(new Next(Requests.rejected(new Command(List.of(it.name())), error), 0));
     } else {
       end(Reply.error("Protocol error: " + ((CommandReader.Malformed) found.get()).problem()));
     }
@@ -155,18 +158,19 @@ final class Pipeline {
 
   /** Adds a last reply, after those of the commands in flight. */
   void end(Reply error) {
+    count("pipeline", error);
     isBroken = true;
     running.add(
         new Running(
             0,
+            Ordering.NONE,
             CompletableFuture.completedFuture(session.version().encode(error)),
             replies.new Part()));
   }
 
-  /** Begins the command that was read, if it has its places. Returns whether it has done so. */
+  /** Begins the command that was read, if it need not wait. Returns whether it has done so. */
   boolean begin() {
-    if (next.isEmpty() || isChecking || places + next.get().request().places() > Request.PLACES)
-      return false;
+    if (next.isEmpty() || isChecking || mustWait(next.get().request())) return false;
     Account.Part memory = replies.new Part();
     Call call =
         new Call(
@@ -175,13 +179,33 @@ final class Pipeline {
             connection.peer(),
             session,
             memory::resize,
-            () -> isStopped);
+            () -> isStopped || connection.isReset());
     CompletableFuture<Decision> check = call.check(next.get().request()).toCompletableFuture();
     isChecking = !check.isDone();
     if (isChecking)
       check.whenComplete((decision, failure) -> shell.execute(() -> run(call, check, memory)));
     else run(call, check, memory);
     return true;
+  }
+
+  private boolean mustWait(Request request) {
+    if (places + request.places() > Request.PLACES) return true;
+    for (Running earlier : running)
+      if (request.ordering().waitsFor(earlier.ordering(), session.order())
+          && !earlier.reply().isDone()) return true;
+    return false;
+  }
+
+  private void count(String command, Reply reply) {
+    reply
+        .refusal()
+        .ifPresent(
+            it ->
+                connection
+                    .services()
+                    .admin()
+                    .refusedCommands()
+                    .add(it, command, System.nanoTime()));
   }
 
   private void run(Call call, CompletableFuture<Decision> check, Account.Part memory) {
@@ -205,11 +229,12 @@ final class Pipeline {
               if (failure != null)
                 LOG.error(
                     "Command failed: {}. The client received an error.", request.name(), failure);
+              else count(request.name(), found);
               Version version = request.places() == Request.PLACES ? session.version() : before;
               return encoded(failure == null ? found : INTERNAL_ERROR, request, version, memory);
             });
     places += request.places();
-    running.add(new Running(request.places(), reply, memory));
+    running.add(new Running(request.places(), request.ordering(), reply, memory));
     if (!reply.isDone()) reply.thenRun(() -> shell.execute(() -> {}));
   }
 
@@ -260,6 +285,7 @@ final class Pipeline {
       running.add(
           new Running(
               each.places(),
+              each.ordering(),
               CompletableFuture.completedFuture(each.reply().getNow(error)),
               each.memory()));
   }

@@ -3,6 +3,7 @@ package io.gramme.redis.connection;
 import io.gramme.api.access.Credentials;
 import io.gramme.api.connection.Acceptor;
 import io.gramme.api.connection.ClientState;
+import io.gramme.config.RedisSettings;
 import io.gramme.core.model.Blob;
 import io.gramme.redis.resp.CommandReader;
 import io.gramme.redis.resp.Reply;
@@ -21,16 +22,16 @@ public final class RedisClient implements ClientState {
 
   boolean wantsTls;
 
-  private RedisClient(long id) {
-    this.session = new Session(id);
+  private RedisClient(Session session) {
+    this.session = session;
   }
 
   /** The protocol of a port, which numbers its connections. */
-  public static Acceptor.Protocol<RedisClient> protocol() {
+  public static Acceptor.Protocol<RedisClient> protocol(RedisSettings.Order order) {
     AtomicLong ids = new AtomicLong();
     return new Acceptor.Protocol<>(
         "redis",
-        () -> new RedisClient(ids.incrementAndGet()),
+        () -> new RedisClient(new Session(ids.incrementAndGet(), order)),
         Blob.wrap(Version.RESP2.encode(Reply.error("max number of clients reached"))));
   }
 
@@ -57,5 +58,10 @@ public final class RedisClient implements ClientState {
   @Override
   public long missingBytes() {
     return commands.missingBytes();
+  }
+
+  @Override
+  public boolean mayIgnoreResponses() {
+    return true;
   }
 }

@@ -1,8 +1,10 @@
 package io.gramme.redis.keys;
 
 import io.gramme.api.keys.RefusalText;
+import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.resp.Reply;
 import io.gramme.request.coordination.Refusal;
+import java.util.List;
 
 /** The errors that say whether a command may have taken effect. */
 public final class Failures {
@@ -36,6 +38,13 @@ public final class Failures {
     return reply instanceof Reply.Failure it && (it.text().startsWith(TRY_AGAIN) || isUnknown(it));
   }
 
+  /** Whether the replies of a task with this number of commands are one error for all. */
+  static boolean isForAll(List<Reply> replies, int commands) {
+    return replies.size() < commands
+        || isUnavailable(replies.get(0))
+        || replies.get(0).refusal().isPresent();
+  }
+
   static boolean isUnknown(Reply.Failure failure) {
     return failure.text().startsWith(UNKNOWN);
   }
@@ -49,8 +58,11 @@ public final class Failures {
 
   static Reply.Failure ofWrite(Refusal why) {
     if (why instanceof Refusal.ObjectTooLarge it)
-      return Reply.error(
+      return Reply.refused(
+          Reason.LIMIT,
           "a value, and the reply of a write, have at most " + it.limitBytes() + " bytes");
+    if (why instanceof Refusal.FailedOnDisk)
+      return unknown("the disk of a replica is full or fails; read the key before you retry");
     return why.mayBeApplied() ? OUTCOME_UNKNOWN : ofRead(why);
   }
 }

@@ -7,9 +7,11 @@ import io.gramme.core.model.Key;
 import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.Value;
 import io.gramme.core.patch.ChangeTime;
+import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.change.Batch;
 import io.gramme.redis.change.RedisKind;
 import io.gramme.redis.change.Task;
+import io.gramme.redis.command.Refusals;
 import io.gramme.redis.keys.KeyQueue.Taken;
 import io.gramme.redis.keys.KeyQueue.Waiting;
 import io.gramme.redis.resp.Reply;
@@ -28,8 +30,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 
@@ -42,9 +47,18 @@ public final class KeyQueues {
   /** The time for one read or change. */
   static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+  private static final Executor AFTER_PAUSE =
+      CompletableFuture.delayedExecutor(25, TimeUnit.MILLISECONDS);
   private static final ReadOptions READING = ReadOptions.defaults(TIMEOUT);
   private static final WriteOptions WRITING = WriteOptions.defaults(TIMEOUT);
 
+  /** A change holds a second copy of the commands. */
+  private static final long MAX_TASK_BYTES = 8 << 20;
+
+  private static final Task.Result TOO_LARGE =
+      Task.Result.failed(
+          Reply.refused(
+              Reason.LIMIT, "the commands for one key have at most " + MAX_TASK_BYTES + " bytes"));
   private static final Task.Result FULL =
       Task.Result.failed(
           Failures.tryAgain("overloaded: " + KeyQueue.MAX_WAITING + " commands wait for this key"));
@@ -56,6 +70,7 @@ public final class KeyQueues {
   private final KeyValue store;
   private final Function<Bucket, Lifetime> lifetimes;
   private final IntSupplier maxValueBytes;
+  private final BooleanSupplier hasSortedSets;
 
   /** A key has a queue while one of its batches runs. Only the map's functions use a queue. */
   private final Map<Key, KeyQueue<CompletableFuture<Task.Result>>> queues =
@@ -64,9 +79,14 @@ public final class KeyQueues {
   /**
    * @param lifetimes the current lifetime of each bucket
    * @param maxValueBytes the current limit of a value
+   * @param hasSortedSets whether all members have that feature now
    */
   public KeyQueues(
-      KeyValue store, Function<Bucket, Lifetime> lifetimes, IntSupplier maxValueBytes) {
+      KeyValue store,
+      Function<Bucket, Lifetime> lifetimes,
+      IntSupplier maxValueBytes,
+      BooleanSupplier hasSortedSets) {
+    this.hasSortedSets = hasSortedSets;
     this.store = store;
     this.lifetimes = lifetimes;
     this.maxValueBytes = maxValueBytes;
@@ -74,6 +94,11 @@ public final class KeyQueues {
 
   /** Adds a task, before it returns. */
   public CompletionStage<Task.Result> run(Key key, Task task, Requester client) {
+    // A member of an earlier version would run the rest of a block, and report no refusal.
+    if (!hasSortedSets.getAsBoolean()
+        && task.commands().stream().anyMatch(it -> it.name().equals("zadd")))
+      return CompletableFuture.completedStage(Task.Result.failed(Refusals.untilUpgrade().reply()));
+    if (task.bytes() > MAX_TASK_BYTES) return CompletableFuture.completedStage(TOO_LARGE);
     var next = new Waiting<>(task, client, System.nanoTime(), new CompletableFuture<Task.Result>());
     AtomicBoolean isFirst = new AtomicBoolean();
     queues.compute(
@@ -134,12 +159,20 @@ public final class KeyQueues {
   }
 
   private CompletionStage<List<Task.Result>> send(Key key, List<Task> tasks) {
+    Feature kind = hasSortedSets.getAsBoolean() ? Feature.SORTED_SETS : Feature.REDIS;
     Batch batch =
-        new Batch(key.name(), lifetimes.apply(key.bucket()), maxValueBytes.getAsInt(), tasks);
+        new Batch(kind, key.name(), lifetimes.apply(key.bucket()), maxValueBytes.getAsInt(), tasks);
     if (!batch.canWrite()) return store.get(key, READING).thenApply(read -> onRead(batch, read));
     return store
-        .change(key, KeyOperation.Change.shared(Feature.REDIS, batch.encoded()), WRITING)
-        .thenApply(decision -> onDecision(batch, decision));
+        .change(key, KeyOperation.Change.shared(kind, batch.encoded()), WRITING)
+        .thenApply(decision -> onDecision(batch, decision))
+        .thenCompose(KeyQueues::pauseIfHeld);
+  }
+
+  private static CompletionStage<List<Task.Result>> pauseIfHeld(List<Task.Result> results) {
+    return results.isEmpty()
+        ? CompletableFuture.supplyAsync(() -> results, AFTER_PAUSE)
+        : CompletableFuture.completedStage(results);
   }
 
   private List<Task.Result> onRead(Batch batch, ReadOutcome read) {
@@ -150,7 +183,8 @@ public final class KeyQueues {
 
   /** Only a task that runs alone can have a reply that is too large for a change. */
   private static List<Task.Result> onDecision(Batch batch, Decision decision) {
-    if (decision instanceof Decision.Changed changed) return RedisKind.results(changed.reply());
+    if (decision instanceof Decision.Changed changed)
+      return new RedisKind(batch.kind()).results(changed.reply());
     Refusal why = ((Decision.Refused) decision).why();
     return failed(
         why instanceof Refusal.ObjectTooLarge ? 1 : batch.tasks().size(), Failures.ofWrite(why));

@@ -5,7 +5,9 @@ import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.Value;
+import io.gramme.redis.change.Hold;
 import io.gramme.redis.command.CommandException;
+import io.gramme.redis.command.ValueMark;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.Reply;
 import io.gramme.request.consensus.Condition;
@@ -19,12 +21,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongPredicate;
 
 /**
  * {@code RENAME} in steps: it reads the source, writes the target, and deletes the source if that
- * has not changed. Otherwise it begins again. A source that is gone, as after a logout, does not
- * live on in a target that this command has created. An instance runs once.
+ * has not changed. Otherwise it begins again, under a {@link Hold}. A source that is gone, as after
+ * a logout, does not live on in a target that this command has created. An instance runs once.
  */
 public final class Rename {
 
@@ -33,12 +34,15 @@ public final class Rename {
   private static final Reply BOTH_MAY_EXIST =
       Failures.unknown("both keys may exist; read them before you retry");
 
+  private static final Reply TARGET_CHANGED =
+      Failures.unknown("the source was deleted meanwhile, and the target may have its value");
+
   /** The value brings its expiry, so that of the bucket must not apply. */
   private static final WriteOptions WRITING =
       WriteOptions.defaults(KeyQueues.TIMEOUT).lasting(Lifetime.ENDLESS);
 
   private final KeyValue store;
-  private final LongPredicate memory;
+  private final Database database;
   private final Key source;
   private final Key target;
   private int attempts;
@@ -47,12 +51,9 @@ public final class Rename {
   /** The revision of the target, while all its writes are those of this command. */
   private Optional<Condition> ownTarget = Optional.empty();
 
-  /**
-   * @param memory reserves the size of the value, and returns whether there is room
-   */
-  Rename(KeyValue store, LongPredicate memory, Key source, Key target) {
-    this.store = store;
-    this.memory = memory;
+  private Rename(Database database, Key source, Key target) {
+    this.store = database.services().store();
+    this.database = database;
     this.source = source;
     this.target = target;
   }
@@ -62,10 +63,10 @@ public final class Rename {
       throws CommandException {
     Key source = database.key(Database.requireKey(command.word(1)));
     Key target = database.key(Database.requireKey(command.word(2)));
-    return new Rename(database.services().store(), database.memory(), source, target).attempt();
+    return new Rename(database, source, target).attempt();
   }
 
-  CompletionStage<Reply> attempt() {
+  private CompletionStage<Reply> attempt() {
     if (++attempts > ATTEMPTS) return now(BOTH_MAY_EXIST);
     return store.get(source, ReadOptions.defaults(KeyQueues.TIMEOUT)).thenCompose(this::onRead);
   }
@@ -75,9 +76,9 @@ public final class Rename {
     Optional<Value> value = KeyQueues.valueOf(read);
     if (value.isEmpty()) return onSourceGone();
     if (source.equals(target)) return now(Reply.Status.OK);
-    if (!memory.test(value.get().memoryBytes())) return failed(Failures.NO_MEMORY);
+    if (!database.memory().test(value.get().memoryBytes())) return failed(Failures.NO_MEMORY);
     Condition unchanged = revisionOf(((ReadOutcome.Found) read).siblings());
-    return writeTarget(value.get())
+    return writeTarget(ValueMark.HELD_UNTIL.set(value.get(), 0))
         .thenCompose(
             outcome -> {
               if (outcome instanceof WriteOutcome.Refused refused)
@@ -105,14 +106,16 @@ public final class Rename {
 
   private CompletionStage<Reply> onDeleted(WriteOutcome outcome) {
     if (outcome instanceof WriteOutcome.Written) return now(Reply.Status.OK);
-    return isSettled(outcome) ? attempt() : now(BOTH_MAY_EXIST);
+    if (!isSettled(outcome)) return now(BOTH_MAY_EXIST);
+    return database.run(source.name(), Hold.TASK).thenCompose(heldOrNot -> attempt());
   }
 
   private CompletionStage<Reply> onSourceGone() {
-    if (ownTarget.isEmpty()) return now(NO_SUCH_KEY);
+    if (ownTarget.isEmpty()) return now(hasWritten ? TARGET_CHANGED : NO_SUCH_KEY);
     return store
         .deleteIf(target, ownTarget.get(), WRITING)
-        .thenApply(outcome -> isSettled(outcome) ? NO_SUCH_KEY : BOTH_MAY_EXIST);
+        .thenApply(
+            outcome -> outcome instanceof WriteOutcome.Refused ? TARGET_CHANGED : NO_SUCH_KEY);
   }
 
   private CompletionStage<Reply> failed(Reply error) {

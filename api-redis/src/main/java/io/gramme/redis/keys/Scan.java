@@ -15,6 +15,7 @@ import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import io.gramme.core.quorum.Quorum;
+import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.change.Batch;
 import io.gramme.redis.change.Task;
 import io.gramme.redis.command.CommandException;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -42,7 +44,8 @@ public final class Scan {
   static final int MAX_NAMES = 100_000;
 
   private static final Reply TOO_MANY =
-      Reply.error(
+      Reply.refused(
+          Reason.LIMIT,
           "a scan returns at most "
               + MAX_NAMES
               + " names and "
@@ -58,7 +61,7 @@ public final class Scan {
 
   private final Database database;
   private final QueryPages pages;
-  private final long endNanos;
+  private long endNanos;
   private final List<Reply> found = new ArrayList<>();
   private long foundBytes;
   private boolean hasDeleted;
@@ -199,14 +202,23 @@ public final class Scan {
 
   private CompletionStage<Optional<Reply>> delete(List<Blob> names) {
     hasDeleted |= !names.isEmpty();
-    return runEach("DEL", names).thenApply(results -> failure(names, results));
+    long startNanos = System.nanoTime();
+    return runEach("DEL", names)
+        .thenApply(
+            results -> {
+              // Deletes make progress, so only the search for names counts toward the timeout.
+              endNanos += System.nanoTime() - startNanos;
+              return failure(names, results);
+            });
   }
 
   /** The check of the scan covers these commands. */
   private CompletionStage<List<Database.Replies>> runEach(String command, List<Blob> names) {
     Set<Permission> all = Set.copyOf(Task.PERMISSIONS);
     return database.runEach(
-        names, name -> new Task(List.of(new Command(List.of(Blob.utf8(command), name))), all), 0);
+        names,
+        name -> new Task(List.of(new Command(List.of(Blob.utf8(command), name))), all),
+        OptionalLong.empty());
   }
 
   private static Optional<Reply> failure(List<Blob> names, List<Database.Replies> results) {

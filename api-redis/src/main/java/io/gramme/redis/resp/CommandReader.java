@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the commands in the bytes of one connection: arrays of bulk strings, or the line {@code
- * PING}. It reserves each announced length before it allocates it, and drops a command that has no
- * room. Not thread-safe.
+ * Finds the commands in the bytes of one connection: arrays of bulk strings, or an {@link
+ * InlineCommand}. It reserves each announced length before it allocates it, and drops a command
+ * that has no room. Not thread-safe.
  *
  * <pre>
  *   COUNT ──▶ LENGTH ──▶ BYTES ──▶ END ──▶ LENGTH, or COUNT after the last word
@@ -21,6 +21,10 @@ public final class CommandReader {
 
   private static final int MAX_WORD_BYTES = 512 << 20;
   private static final int MAX_LINE_BYTES = 16;
+
+  /** A first word of this size is read also without room. */
+  static final int MAX_NAME_BYTES = 16;
+
   private static final byte[] NO_BYTES = {};
 
   /** What the reader has found. */
@@ -33,8 +37,9 @@ public final class CommandReader {
    * A command was read and dropped, and holds no memory.
    *
    * @param isTooLarge whether it exceeds the limit; otherwise the memory had no room
+   * @param name its first word; {@link Blob#EMPTY} if that is too long for a name
    */
-  public record Dropped(boolean isTooLarge) implements Found {}
+  public record Dropped(boolean isTooLarge, Blob name) implements Found {}
 
   /** The bytes are no command. Nothing can be read after them. */
   public record Malformed(String problem) implements Found {}
@@ -64,7 +69,10 @@ public final class CommandReader {
   private byte[] word = NO_BYTES;
   private int missingBytes;
   private long reservedBytes;
-  private Optional<Dropped> dropped = Optional.empty();
+  private boolean isFirstWord;
+  private Blob name = Blob.EMPTY;
+  private boolean isDropped;
+  private boolean isTooLarge;
 
   /** Adds the next bytes, after all earlier ones are consumed. The caller must not change them. */
   public void add(byte[] bytes) {
@@ -91,8 +99,7 @@ public final class CommandReader {
 
   private void readBytes() {
     int count = Math.min(missingBytes, input.length - position);
-    if (dropped.isEmpty())
-      System.arraycopy(input, position, word, word.length - missingBytes, count);
+    if (word.length > 0) System.arraycopy(input, position, word, word.length - missingBytes, count);
     position += count;
     missingBytes -= count;
     if (missingBytes == 0) part = Part.END;
@@ -101,34 +108,44 @@ public final class CommandReader {
   private Optional<Found> readLine(long maxBytes, Memory memory) {
     char next = (char) Byte.toUnsignedInt(input[position++]);
     if (next != '\n')
-      return line.append(next).length() > MAX_LINE_BYTES ? unexpected() : Optional.empty();
+      return line.append(next).length() > maxLineBytes(maxBytes) ? unexpected() : Optional.empty();
     Optional<Found> found =
         switch (part) {
-          case COUNT -> onCount(memory);
+          case COUNT -> onCount(maxBytes, memory);
           case LENGTH -> onLength(maxBytes, memory);
           case BYTES, END -> onEnd();
         };
+    boolean isLong = line.length() > MAX_LINE_BYTES;
     line.setLength(0);
+    if (isLong) line.trimToSize();
     return found;
   }
 
-  private Optional<Found> onCount(Memory memory) {
+  private long maxLineBytes(long maxBytes) {
+    boolean isInline = part == Part.COUNT && InlineCommand.canBeginWith(line.charAt(0));
+    return isInline ? Math.min(maxBytes, InlineCommand.MAX_BYTES) : MAX_LINE_BYTES;
+  }
+
+  private Optional<Found> onCount(long maxBytes, Memory memory) {
     long count = numberAfter('*');
-    if (count < 0) return onInline(memory);
+    if (count < 0) return onInline(maxBytes, memory);
     if (count > MAX_WORDS) return unexpected();
     missingWords = (int) count;
+    isFirstWord = true;
     if (count > 0) part = Part.LENGTH;
     return Optional.empty();
   }
 
   /** Redis ignores an empty line too, and {@code redis-cli --pipe} sends one. */
-  private Optional<Found> onInline(Memory memory) {
-    String text = line.toString().strip();
-    if (text.isEmpty()) return Optional.empty();
-    if (!text.equalsIgnoreCase("PING")) return unexpected();
-    Command ping = Command.of("PING");
+  private Optional<Found> onInline(long maxBytes, Memory memory) {
+    if (line.toString().isBlank()) return Optional.empty();
+    Optional<Command> command = InlineCommand.parse(line.toString());
+    if (command.isEmpty()) return unexpected();
+    long bytes = command.get().memoryBytes();
     return Optional.of(
-        memory.reserve(ping.memoryBytes()) ? new Complete(ping) : new Dropped(false));
+        bytes <= maxBytes && memory.reserve(bytes)
+            ? new Complete(command.get())
+            : new Dropped(bytes > maxBytes, command.get().word(0)));
   }
 
   private Optional<Found> onLength(long maxBytes, Memory memory) {
@@ -136,29 +153,28 @@ public final class CommandReader {
     if (length < 0 || length > MAX_WORD_BYTES) return unexpected();
     missingBytes = (int) length;
     part = length == 0 ? Part.END : Part.BYTES;
-    if (dropped.isPresent()) return Optional.empty();
+    if (isDropped) return Optional.empty();
     long bytes = length + Command.BYTES_PER_WORD;
-    boolean isTooLarge = reservedBytes + bytes > maxBytes;
-    if (isTooLarge || !memory.reserve(bytes)) {
-      dropped = Optional.of(new Dropped(isTooLarge));
-      release(memory);
-    } else {
-      reservedBytes += bytes;
-      word = new byte[missingBytes];
-    }
+    isTooLarge = reservedBytes + bytes > maxBytes;
+    isDropped = isTooLarge || !memory.reserve(bytes);
+    if (isDropped) release(memory);
+    else reservedBytes += bytes;
+    if (!isDropped || isFirstWord && length <= MAX_NAME_BYTES) word = new byte[missingBytes];
     return Optional.empty();
   }
 
   private Optional<Found> onEnd() {
     if (line.length() != 1 || line.charAt(0) != '\r') return unexpected();
-    if (dropped.isEmpty()) words.add(Blob.wrap(word));
+    if (!isDropped) words.add(Blob.wrap(word));
+    if (isFirstWord) name = word.length <= MAX_NAME_BYTES ? Blob.wrap(word) : Blob.EMPTY;
+    isFirstWord = false;
     word = NO_BYTES;
     part = --missingWords > 0 ? Part.LENGTH : Part.COUNT;
     if (missingWords > 0) return Optional.empty();
-    Found found = dropped.isPresent() ? dropped.get() : new Complete(new Command(words));
+    Found found = isDropped ? new Dropped(isTooLarge, name) : new Complete(new Command(words));
     words = new ArrayList<>();
     reservedBytes = 0;
-    dropped = Optional.empty();
+    isDropped = false;
     return Optional.of(found);
   }
 
@@ -180,7 +196,10 @@ public final class CommandReader {
         new Malformed(
             switch (part) {
               case COUNT ->
-                  "invalid multibulk length; this port serves Redis clients, whose requests are arrays";
+                  "invalid multibulk length; this port serves Redis clients, whose requests are arrays,"
+                      + " or lines of text with closed quotes and at most "
+                      + InlineCommand.MAX_BYTES
+                      + " bytes";
               case LENGTH -> "invalid bulk length";
               case BYTES, END -> "a bulk string is longer than its length";
             }));

@@ -1,6 +1,7 @@
 package io.gramme.redis.resp;
 
 import io.gramme.core.model.Blob;
+import io.gramme.platform.stats.RefusedCommands.Reason;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +18,22 @@ public sealed interface Reply {
     public static final Reply OK = new Status("OK");
   }
 
-  /** An error. Its text begins with a code, such as {@code ERR} or {@code WRONGTYPE}. */
-  record Failure(String text) implements Reply {}
+  /**
+   * An error. Its text begins with a code, such as {@code ERR} or {@code WRONGTYPE}.
+   *
+   * @param refusal present if Redis would have run the command, until that is counted
+   */
+  record Failure(String text, Optional<Reason> refusal) implements Reply {
+    public Failure(String text) {
+      this(text, Optional.empty());
+    }
+  }
+
+  /** A floating-point number as text. RESP2 and scripts receive it as bytes. */
+  record Real(Blob bytes) implements Reply {}
+
+  /** Members and their scores in turn. RESP3 receives a list of pairs. */
+  record Scored(List<Reply> elements) implements Reply {}
 
   /** A signed number of 64 bits. */
   record Int(long value) implements Reply {}
@@ -47,6 +62,7 @@ public sealed interface Reply {
   default long memoryBytes() {
     long bytes = Command.BYTES_PER_WORD;
     if (this instanceof Bulk it) return bytes + it.bytes().size();
+    if (this instanceof Real it) return bytes + it.bytes().size();
     if (this instanceof Verbatim it) return bytes + it.bytes().size();
     if (this instanceof Status it) return bytes + it.text().length();
     if (this instanceof Failure it) return bytes + it.text().length();
@@ -62,6 +78,16 @@ public sealed interface Reply {
   /** An error with the code {@code ERR}. */
   static Failure error(String sentence) {
     return new Failure("ERR " + sentence);
+  }
+
+  /** The same for a command that Redis would run. */
+  static Failure refused(Reason reason, String sentence) {
+    return new Failure("ERR " + sentence, Optional.of(reason));
+  }
+
+  /** Empty unless this is the error for a command that Redis would run. */
+  default Optional<Reason> refusal() {
+    return Optional.empty();
   }
 
   /** A number. */
@@ -87,5 +113,11 @@ public sealed interface Reply {
   /** Each of some bytes as a reply. */
   static List<Reply> bulks(Collection<Blob> all) {
     return all.stream().<Reply>map(Bulk::new).toList();
+  }
+
+  /** The reply of {@code TIME}: seconds since 1970, and microseconds. */
+  static Reply time(long micros) {
+    return new Array(
+        List.of(text(Long.toString(micros / 1_000_000)), text(Long.toString(micros % 1_000_000))));
   }
 }

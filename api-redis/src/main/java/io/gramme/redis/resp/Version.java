@@ -1,5 +1,6 @@
 package io.gramme.redis.resp;
 
+import com.google.common.collect.Lists;
 import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.model.Blob;
 import java.nio.charset.StandardCharsets;
@@ -32,6 +33,16 @@ public enum Version {
       list(isNew ? '%' : '*', isNew ? 2 : 1, it.elements(), out);
     else if (reply instanceof Reply.Verbatim it)
       bulk(isNew ? '=' : '$', isNew ? "txt:" : "", it.bytes(), out);
+    else if (reply instanceof Reply.Real it && isNew) line("," + it.bytes().text(), out);
+    else if (reply instanceof Reply.Real it) bulk('$', "", it.bytes(), out);
+    else if (reply instanceof Reply.Scored it)
+      list(
+          '*',
+          1,
+          isNew
+              ? Lists.transform(Lists.partition(it.elements(), 2), Reply.Array::new)
+              : it.elements(),
+          out);
     else line(isNew ? "_" : "$-1", out);
   }
 

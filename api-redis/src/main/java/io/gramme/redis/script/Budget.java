@@ -40,12 +40,12 @@ final class Budget {
   void create(long bytes) {
     createdBytes += bytes;
     if (createdBytes > MAX_CREATED_BYTES)
-      throw failure("the script creates more than " + MAX_CREATED_BYTES + " bytes");
+      throw failure("the script creates more than " + MAX_CREATED_BYTES + " bytes").asRefusal();
   }
 
   void enter(int levels) {
     nesting += levels;
-    if (nesting > MAX_NESTING) throw failure(TOO_DEEP);
+    if (nesting > MAX_NESTING) throw failure(TOO_DEEP).asRefusal();
   }
 
   void leave(int levels) {
@@ -69,6 +69,7 @@ final class Budget {
 
   private void addSteps(long count) {
     steps += count;
-    if (steps > MAX_STEPS) throw failure("the script takes more than " + MAX_STEPS + " steps");
+    if (steps > MAX_STEPS)
+      throw failure("the script takes more than " + MAX_STEPS + " steps").asRefusal();
   }
 }

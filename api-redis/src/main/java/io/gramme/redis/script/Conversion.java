@@ -34,6 +34,8 @@ record Conversion(Budget budget) {
     if (reply instanceof Reply.Array array) return toLua(array.elements());
     if (reply instanceof Reply.Pairs pairs) return toLua(pairs.elements());
     if (reply instanceof Reply.Members members) return toLua(members.elements());
+    if (reply instanceof Reply.Real real) return toLua(real.bytes());
+    if (reply instanceof Reply.Scored scored) return toLua(scored.elements());
     return Value.of(false);
   }
 

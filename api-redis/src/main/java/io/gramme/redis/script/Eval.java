@@ -3,16 +3,20 @@ package io.gramme.redis.script;
 import io.gramme.cluster.access.Permission;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Value;
+import io.gramme.core.patch.ChangeTime;
+import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.command.CommandException;
 import io.gramme.redis.command.Decimal;
 import io.gramme.redis.command.KeyCommand.Step;
 import io.gramme.redis.command.KeyCommands;
 import io.gramme.redis.command.KeyContext;
 import io.gramme.redis.command.Refusals;
+import io.gramme.redis.command.RefusedCommand;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.Reply;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,8 +35,10 @@ public record Eval(Command command) {
    *
    * @param workBytes the size of a value that would take as long to read
    * @param callNeeds the permissions that its calls have needed, granted or not
+   * @param refused its refused calls, each kind once, also those that {@code pcall} has hidden
    */
-  public record Run(Step step, long workBytes, Set<Permission> callNeeds) {}
+  public record Run(
+      Step step, long workBytes, Set<Permission> callNeeds, Set<RefusedCommand> refused) {}
 
   /** Whether a command runs a script. */
   public static boolean is(Command command) {
@@ -47,7 +53,8 @@ public record Eval(Command command) {
     if (keys > command.size() - KEY_INDEX)
       throw CommandException.of("Number of keys can't be greater than number of args");
     if (keys != 1)
-      throw CommandException.of(
+      throw CommandException.refused(
+          Reason.SEVERAL_KEYS,
           "a script has exactly one key, not " + keys + ": nothing is atomic across keys");
     return new Eval(command);
   }
@@ -77,13 +84,14 @@ public record Eval(Command command) {
 
   /** Runs the script. One that fails changes nothing; one that returns an error has not failed. */
   public Run apply(Optional<Value> before, KeyContext context) {
-    if (script().isEmpty()) return new Run(new Step(before, NO_SCRIPT), 0, Set.of());
+    if (script().isEmpty()) return new Run(new Step(before, NO_SCRIPT), 0, Set.of(), Set.of());
     KeyCalls calls = new KeyCalls(before, context);
     Script.Outcome outcome = script().get().run(key(), command.from(KEY_INDEX + 1), calls);
     return new Run(
         new Step(outcome.isComplete() ? calls.value : before, outcome.reply()),
         outcome.workBytes(),
-        calls.needs);
+        calls.needs,
+        calls.refused);
   }
 
   /** The calls of a script, on a value that only it sees. The table checks key and permissions. */
@@ -91,6 +99,7 @@ public record Eval(Command command) {
 
     private final KeyContext context;
     private final Set<Permission> needs = EnumSet.noneOf(Permission.class);
+    private final Set<RefusedCommand> refused = new LinkedHashSet<>();
     private Optional<Value> value;
 
     KeyCalls(Optional<Value> value, KeyContext context) {
@@ -100,8 +109,21 @@ public record Eval(Command command) {
 
     @Override
     public Reply call(Command called) {
+      Reply reply = called.name().equals("time") && called.size() == 1 ? time() : onKey(called);
+      RefusedCommand.of(called, reply).ifPresent(refused::add);
+      return reply;
+    }
+
+    private Reply time() {
+      if (!context.hasSortedSets()) return Refusals.untilUpgrade().reply();
+      return Reply.time(
+          context.time().nowMillis() * ChangeTime.MICROS_PER_MILLI + context.time().micros());
+    }
+
+    private Reply onKey(Command called) {
       if (!KeyCommands.has(called.name()))
-        return Reply.error(
+        return Reply.refused(
+            Reason.COMMAND,
             "Unknown Redis command called from script: '"
                 + called.text(0)
                 + "', "

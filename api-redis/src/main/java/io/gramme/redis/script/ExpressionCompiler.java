@@ -2,6 +2,7 @@ package io.gramme.redis.script;
 
 import static io.gramme.redis.script.Value.Constant.NIL;
 
+import io.gramme.redis.command.Numerals;
 import io.gramme.redis.script.Token.Kind;
 import io.gramme.redis.script.Value.Real;
 import io.gramme.redis.script.Value.Text;

@@ -3,6 +3,7 @@ package io.gramme.redis.script;
 import static io.gramme.redis.script.Value.Constant.NIL;
 import static java.util.Map.entry;
 
+import io.gramme.redis.command.Numerals;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.Reply;
 import io.gramme.redis.script.Value.Function;
@@ -25,6 +26,12 @@ final class Library {
           entry("redis.pcall", single((frame, all) -> toLua(frame, reply(frame, all)))),
           entry("redis.error_reply", single(Library::errorReply)),
           entry("redis.status_reply", single(Library::statusReply)),
+          entry("redis.replicate_commands", single((frame, all) -> Value.of(true))),
+          entry(
+              "table.maxn",
+              single(
+                  (frame, all) ->
+                      new Real(frame.table(first(frame, all)).highestIndex(frame.budget())))),
           entry("tonumber", single(Library::toNumber)),
           entry("tostring", single(Library::toText)),
           entry("type", single((frame, all) -> new Text(first(frame, all).type()))),
@@ -86,7 +93,7 @@ final class Library {
   private static Value toNumber(Frame frame, List<Value> arguments) {
     Value base = Value.at(arguments, 1);
     if (base != NIL && number(frame, arguments, 1) != 10)
-      throw frame.budget().failure("Gramme supports 'tonumber' only with the base 10");
+      throw frame.budget().failure("Gramme supports 'tonumber' only with the base 10").asRefusal();
     OptionalDouble number = frame.toNumber(first(frame, arguments));
     return number.isPresent() ? new Real(number.getAsDouble()) : NIL;
   }

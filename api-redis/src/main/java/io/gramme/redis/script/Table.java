@@ -55,6 +55,17 @@ final class Table implements Value {
     return present;
   }
 
+  /** The result of {@code table.maxn}: the highest positive number with a value, or 0. */
+  double highestIndex(Budget budget) {
+    budget.touch((long) Budget.ELEMENT_BYTES * (list.size() + fields.size()));
+    int last = list.size();
+    while (last > 0 && list.get(last - 1) == Constant.NIL) last--;
+    double highest = last;
+    for (Value key : fields.keySet())
+      if (key instanceof Real real) highest = Math.max(highest, real.number());
+    return highest;
+  }
+
   private static int position(Value key) {
     return key instanceof Real real && real.number() >= 1 && real.number() == (int) real.number()
         ? (int) real.number() - 1

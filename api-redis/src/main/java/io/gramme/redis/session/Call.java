@@ -14,6 +14,7 @@ import io.gramme.cluster.access.GrantScope;
 import io.gramme.cluster.access.Permission;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.documents.overview.Installation;
+import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.command.CommandException;
 import io.gramme.redis.keys.Database;
 import io.gramme.redis.keys.Failures;
@@ -31,7 +32,7 @@ import java.util.function.LongPredicate;
  *
  * @param memory sets the size of what the request holds for its reply, and returns whether there is
  *     room
- * @param isAbandoned whether the connection has closed
+ * @param isAbandoned whether the client has gone without an orderly close
  */
 public record Call(
     PortServices services,
@@ -76,8 +77,7 @@ public record Call(
       if (!request.isOpen()) session.caller = ((Decision.Allowed) decision).caller();
       return request.work().begin(this);
     } catch (CommandException e) {
-      if (request.name().equals("exec")) session.endBlock();
-      else session.failBlock();
+      session.onRejected(request.name(), e.reply());
       return CompletableFuture.completedFuture(e.reply());
     }
   }
@@ -121,18 +121,21 @@ public record Call(
         grants.permitted(),
         grants::auditCalls,
         memory,
-        isAbandoned);
+        isAbandoned,
+        session.order);
   }
 
   private void requireType() throws CommandException {
     Optional<BucketProperties> type = services.buckets().ofType(Database.TYPE);
     if (type.isEmpty())
-      throw CommandException.of(
+      throw CommandException.refused(
+          Reason.RING,
           "the bucket type redis does not exist; create it with: "
               + Installation.PROGRAM
               + " types create redis gramme_consistent=true");
     if (!type.get().isConsistent())
-      throw CommandException.of(
+      throw CommandException.refused(
+          Reason.RING,
           "the bucket type redis was created without gramme_consistent=true, which this port needs");
   }
 

@@ -2,6 +2,7 @@ package io.gramme.redis.session;
 
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.BuildVersion;
+import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.command.CommandException;
 import io.gramme.redis.command.Decimal;
 import io.gramme.redis.command.Refusals;
@@ -15,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -37,11 +39,7 @@ final class LocalCommands {
   }
 
   static Reply time(Command command, Call call) {
-    long millis = call.services().store().nowMillis();
-    return new Reply.Array(
-        List.of(
-            Reply.text(Long.toString(millis / 1_000)),
-            Reply.text(Long.toString(millis % 1_000 * 1_000))));
+    return Reply.time(TimeUnit.MILLISECONDS.toMicros(call.services().store().nowMillis()));
   }
 
   static Reply select(Command command, Call call) throws CommandException {
@@ -119,7 +117,8 @@ final class LocalCommands {
   /** The name of a connection; empty for no bytes. */
   static Optional<Blob> name(Blob word) throws CommandException {
     if (word.size() > MAX_NAME_BYTES)
-      throw CommandException.of("a client's name has at most " + MAX_NAME_BYTES + " bytes");
+      throw CommandException.refused(
+          Reason.LIMIT, "a client's name has at most " + MAX_NAME_BYTES + " bytes");
     for (byte each : word.bytes())
       if (each < '!' || each > '~')
         throw CommandException.of(

@@ -3,6 +3,7 @@ package io.gramme.redis.session;
 import io.gramme.api.access.Credentials;
 import io.gramme.api.access.Decision;
 import io.gramme.core.model.Blob;
+import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.command.CommandException;
 import io.gramme.redis.command.Decimal;
 import io.gramme.redis.resp.Command;
@@ -87,7 +88,8 @@ final class Logins {
 
   private static Credentials credentials(Blob user, Blob secret) throws CommandException {
     if (user.size() + secret.size() > MAX_BYTES)
-      throw CommandException.of("a name and a secret have at most " + MAX_BYTES + " bytes");
+      throw CommandException.refused(
+          Reason.LIMIT, "a name and a secret have at most " + MAX_BYTES + " bytes");
     return Credentials.of(user.bytes(), secret.bytes());
   }
 

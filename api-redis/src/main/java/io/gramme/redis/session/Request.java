@@ -2,6 +2,7 @@ package io.gramme.redis.session;
 
 import io.gramme.cluster.access.Permission;
 import io.gramme.redis.command.CommandException;
+import io.gramme.redis.keys.Ordering;
 import io.gramme.redis.resp.Reply;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +16,8 @@ import java.util.concurrent.CompletionStage;
  * @param needs the permissions on the database
  * @param places its part of the {@link #PLACES} of a connection
  */
-public record Request(String name, boolean isOpen, Set<Permission> needs, int places, Work work) {
+public record Request(
+    String name, boolean isOpen, Set<Permission> needs, int places, Ordering ordering, Work work) {
 
   /** The number of commands of a connection that run at once. One that takes all runs alone. */
   public static final int PLACES = 64;
@@ -32,6 +34,11 @@ public record Request(String name, boolean isOpen, Set<Permission> needs, int pl
     Reply run(Call call) throws CommandException;
   }
 
+  /** A command that has no keys, or runs alone. */
+  Request(String name, boolean isOpen, Set<Permission> needs, int places, Work work) {
+    this(name, isOpen, needs, places, Ordering.NONE, work);
+  }
+
   /** A command of any user that concerns no key. */
   static Request local(String name, Local local) {
     return new Request(
@@ -39,9 +46,9 @@ public record Request(String name, boolean isOpen, Set<Permission> needs, int pl
   }
 
   /** A command that is rejected. A client without a required login receives that error instead. */
-  public static Request rejected(CommandException error) {
+  static Request rejected(String name, CommandException error) {
     return local(
-        "rejected command",
+        name,
         call -> {
           throw error;
         });
@@ -54,11 +61,11 @@ public record Request(String name, boolean isOpen, Set<Permission> needs, int pl
 
   /** The same, also without a login. */
   Request open() {
-    return new Request(name, true, needs, places, work);
+    return new Request(name, true, needs, places, ordering, work);
   }
 
   /** The same with permissions. */
   Request needing(Set<Permission> permissions) {
-    return new Request(name, isOpen, permissions, places, work);
+    return new Request(name, isOpen, permissions, places, ordering, work);
   }
 }

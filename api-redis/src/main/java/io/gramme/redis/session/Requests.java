@@ -6,6 +6,7 @@ import static io.gramme.cluster.access.Permission.PUT;
 
 import com.google.common.collect.Sets;
 import io.gramme.cluster.access.Permission;
+import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.command.CommandException;
 import io.gramme.redis.command.KeyCommands;
 import io.gramme.redis.command.Refusals;
@@ -38,7 +39,7 @@ public final class Requests {
       Set.of("multi", "exec", "discard", "quit", "reset");
 
   /** The commands without a key that can enter a block. */
-  private static final Set<String> WITHOUT_EFFECT = Set.of("ping", "echo", "time");
+  private static final Set<String> WITHOUT_EFFECT = Set.of("ping", "echo", "time", "unwatch");
 
   private static final Map<String, Row> ROWS = new HashMap<>();
 
@@ -65,6 +66,7 @@ public final class Requests {
     local("reset", 1, LocalCommands::reset, it -> it.open().alone());
     local("multi", 1, Requests::multi, it -> it);
     local("discard", 1, Requests::discard, it -> it);
+    local("unwatch", 1, Requests::unwatch, it -> it);
     add("exec", 1, (command, session) -> exec(session));
     add("auth", -2, (command, session) -> login("auth", call -> Logins.auth(command, call)));
     add("hello", -1, (command, session) -> login("hello", call -> Logins.hello(command, call)));
@@ -112,42 +114,55 @@ public final class Requests {
     String name = command.name();
     try {
       if (KeyCommands.has(name))
-        return session.block.isPresent() ? queued(command) : single(name, new Block().add(command));
+        return session.block.isPresent()
+            ? queued(command)
+            : single(name, new Block().add(command), session);
       if (Eval.is(command)) return new ScriptRequests(scripts).eval(command, session);
       if (name.equals("script")) return new ScriptRequests(scripts).script(command, session);
       Row row = ROWS.get(name);
       if (row == null) throw Refusals.unknown(command);
       CommandException.requireArity(command, row.arity());
+      if (Refusals.knownName(command).isPresent()) throw Refusals.unknownSubcommand(command);
       Request request = row.request().apply(command, session);
       if (session.block.isEmpty() || AROUND_BLOCKS.contains(name)) return request;
       if (WITHOUT_EFFECT.contains(name)) return queued(command, request);
       throw notInBlock();
     } catch (CommandException e) {
-      return Request.rejected(e);
+      return rejected(command, e);
     }
   }
 
-  static CommandException notInBlock() {
-    return CommandException.of("Command not allowed inside a transaction");
+  /** The request of a command that does not run. Only its first words matter. */
+  public static Request rejected(Command command, CommandException error) {
+    boolean isOurs =
+        ROWS.containsKey(command.name()) || Eval.is(command) || command.name().equals("script");
+    return Request.rejected(
+        Refusals.knownName(command).orElse(isOurs ? command.name() : "unknown command"), error);
   }
 
-  private static Request single(String name, Block block) {
+  static CommandException notInBlock() {
+    return CommandException.refused(Reason.COMMAND, "Command not allowed inside a transaction");
+  }
+
+  private static Request single(String name, Block block, Session session) {
     return new Request(
         name,
         false,
         block.needs(),
-        places(block),
+        places(block, session),
+        block.ordering(),
         call -> call.onDatabase(block.needs(), block::runAlone));
   }
 
   /**
-   * Each reply that can hold a value takes a place. Keys beyond the first few enter their queues
-   * later, so such a block runs alone, and no later command overtakes it.
+   * Each reply that can hold a value takes a place. Keys beyond the first few, and those of later
+   * stages, enter their queues later, so such a block runs alone, and no later command overtakes
+   * it.
    */
-  private static int places(Block block) {
-    return block.keys() > Database.KEYS_AT_A_TIME
-        ? Request.PLACES
-        : Math.max(1, Math.min(block.parts(), Database.KEYS_AT_A_TIME));
+  private static int places(Block block, Session session) {
+    return block.beginsAtOnce(session.order)
+        ? Math.max(1, Math.min(block.parts(), Database.KEYS_AT_A_TIME))
+        : Request.PLACES;
   }
 
   private static Request queued(Command command) {
@@ -176,6 +191,12 @@ public final class Requests {
     return Reply.Status.OK;
   }
 
+  /** Inside a block it comes too late, as in Redis. */
+  private static Reply unwatch(Command command, Call call) {
+    if (call.session().block.isEmpty()) call.session().isWatchRefused = false;
+    return Reply.Status.OK;
+  }
+
   private static Reply discard(Command command, Call call) {
     if (call.session().block.isEmpty()) return Reply.error("DISCARD without MULTI");
     call.session().endBlock();
@@ -183,21 +204,33 @@ public final class Requests {
   }
 
   private static Request exec(Session session) {
-    if (session.block.isEmpty()) return Request.rejected(CommandException.of("EXEC without MULTI"));
+    if (session.block.isEmpty())
+      return Request.rejected("exec", CommandException.of("EXEC without MULTI"));
     Block block = session.block.get();
-    return new Request("exec", false, block.needs(), places(block), call -> exec(block, call));
+    return new Request(
+        "exec",
+        false,
+        block.needs(),
+        places(block, session),
+        block.ordering(),
+        call -> exec(block, call));
   }
 
   private static CompletionStage<Reply> exec(Block block, Call call) throws CommandException {
     if (call.session().isBlockFailed)
       throw new CommandException("EXECABORT Transaction discarded because of previous errors.");
+    if (call.session().isWatchRefused)
+      throw new CommandException(
+          "EXECABORT Transaction discarded because its WATCH was refused: use a script");
     if (block.needsTransaction())
       throw new CommandException(
-          "EXECABORT Transaction discarded because nothing is atomic across keys: a block for several"
-              + " keys can only read and set strings, delete keys, and change lifetimes");
+          new Reply.Failure(
+              "EXECABORT Transaction discarded because nothing is atomic across keys: a block for several"
+                  + " keys can only read and set strings, delete keys, and change lifetimes",
+              Optional.of(Reason.SEVERAL_KEYS)));
     call.session().endBlock();
     // Such a block needs no permission, so it also passes the check of a node without a ring.
-    if (block.keys() == 0) return CompletableFuture.completedFuture(block.replyWithoutKeys());
+    if (block.parts() == 0) return CompletableFuture.completedFuture(block.replyWithoutKeys());
     return call.onDatabase(block.needs(), block::run);
   }
 }

@@ -1,10 +1,12 @@
 package io.gramme.redis.session;
 
 import io.gramme.cluster.access.Permission;
+import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.command.CommandException;
 import io.gramme.redis.command.Refusals;
 import io.gramme.redis.keys.Block;
 import io.gramme.redis.keys.Database;
+import io.gramme.redis.keys.Ordering;
 import io.gramme.redis.keys.ScriptTexts;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.Reply;
@@ -39,7 +41,8 @@ record ScriptRequests(ScriptTexts texts) {
         session.block.isPresent()
             ? call -> queue(eval, known, call)
             : call -> call.onDatabase(WRITES, database -> run(eval, known, database));
-    Request request = new Request(command.name(), false, READS, 1, work);
+    Ordering ordering = session.block.isPresent() ? Ordering.NONE : Ordering.of(command);
+    Request request = new Request(command.name(), false, READS, 1, ordering, work);
     return known.isPresent() ? request : request.alone();
   }
 
@@ -88,7 +91,8 @@ record ScriptRequests(ScriptTexts texts) {
       case "exists" -> {
         if (command.size() < 3) throw CommandException.arity("script|exists");
         if (command.size() - 2 > MAX_DIGESTS)
-          throw CommandException.of("SCRIPT EXISTS takes at most " + MAX_DIGESTS + " digests");
+          throw CommandException.refused(
+              Reason.LIMIT, "SCRIPT EXISTS takes at most " + MAX_DIGESTS + " digests");
         yield alone("script exists", READS, it -> exist(command, it));
       }
       default -> throw Refusals.unknownSubcommand(command);

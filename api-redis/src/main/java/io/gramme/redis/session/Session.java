@@ -3,11 +3,15 @@ package io.gramme.redis.session;
 import io.gramme.api.access.Caller;
 import io.gramme.api.access.Credentials;
 import io.gramme.api.access.Requester;
+import io.gramme.config.RedisSettings;
 import io.gramme.core.model.Blob;
 import io.gramme.redis.keys.Block;
+import io.gramme.redis.keys.Failures;
+import io.gramme.redis.resp.Reply;
 import io.gramme.redis.resp.Version;
 import java.net.InetAddress;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What the earlier commands of a connection have set. A command that changes it either does so at
@@ -17,7 +21,12 @@ public final class Session {
 
   private static final int MAX_FAILED_LOGINS = 3;
 
+  /** The commands on which the meaning of later ones, or of their replies, depends. */
+  private static final Set<String> SETTING =
+      Set.of("select", "multi", "discard", "reset", "auth", "hello", "quit", "client reply");
+
   final long id;
+  final RedisSettings.Order order;
   Version version = Version.RESP2;
   int database;
   Optional<Blob> name = Optional.empty();
@@ -34,18 +43,28 @@ public final class Session {
   /** Whether a command of the block was rejected. */
   boolean isBlockFailed;
 
+  /**
+   * Whether the next block lacks its condition. Some libraries ignore the reply of {@code WATCH}.
+   */
+  boolean isWatchRefused;
+
   /** The sender of the last checked command. Limits count by its user. */
   volatile Caller caller = Caller.NAMELESS;
 
   /**
    * @param id the number of the connection in its process
    */
-  public Session(long id) {
+  public Session(long id, RedisSettings.Order order) {
+    this.order = order;
     this.id = id;
   }
 
   public Credentials credentials() {
     return credentials;
+  }
+
+  public RedisSettings.Order order() {
+    return order;
   }
 
   public Version version() {
@@ -73,7 +92,20 @@ public final class Session {
     block = block.map(failed -> new Block());
   }
 
+  /**
+   * A command has not run. Later ones may be on their way, so the connection ends if they would
+   * mean something else than in Redis.
+   */
+  void onRejected(String command, Reply error) {
+    if (command.equals("exec") && block.isPresent()) endBlock();
+    else failBlock();
+    isWatchRefused |= command.equals("watch");
+    hasQuit |=
+        SETTING.contains(command) && (error.refusal().isPresent() || Failures.isUnavailable(error));
+  }
+
   void endBlock() {
+    isWatchRefused = false;
     block = Optional.empty();
     isBlockFailed = false;
   }

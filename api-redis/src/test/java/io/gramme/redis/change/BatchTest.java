@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.core.causality.NodeTime;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Expiry;
+import io.gramme.core.model.Feature;
 import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.Value;
 import io.gramme.core.patch.ChangeTime;
@@ -32,7 +33,7 @@ class BatchTest {
   }
 
   private static Batch batch(Task... tasks) {
-    return new Batch(Blob.utf8("k"), new Lifetime(5), 1 << 20, List.of(tasks));
+    return new Batch(Feature.SORTED_SETS, Blob.utf8("k"), new Lifetime(5), 1 << 20, List.of(tasks));
   }
 
   private static Optional<Value> valueOf(int bytes) {
@@ -44,7 +45,7 @@ class BatchTest {
     Blob change = batch(task("INCR k", "GET k")).encoded();
     assertThat(HexFormat.of().formatHex(change.bytes()))
         .isEqualTo("01016b058080400107020204494e4352016b0203474554016b");
-    assertThat(new RedisKind().apply(change, Optional.empty(), TIME).reply().text())
+    assertThat(new RedisKind(Feature.REDIS).apply(change, Optional.empty(), TIME).reply().text())
         .isEqualTo("\1\2:\1$\0011\0");
   }
 
@@ -53,10 +54,22 @@ class BatchTest {
     Batch batch =
         batch(
             task("GET k", "TTL k", "EVAL redis.call('del','k') 1 k", "HSET k a b"),
-            task("HGETALL k", "INCR k", "HKEYS k", "TYPE k", "DEL k", "SMEMBERS k"));
+            task(
+                "HGETALL k",
+                "INCR k",
+                "HKEYS k",
+                "TYPE k",
+                "DEL k",
+                "SMEMBERS k",
+                "ZADD k 1.5 a",
+                "ZRANGE k 0 1 WITHSCORES",
+                "ZADD k INCR 1 a"));
     assertThat(
-            RedisKind.results(
-                new RedisKind().apply(batch.encoded(), Optional.empty(), TIME).reply()))
+            new RedisKind(batch.kind())
+                .results(
+                    new RedisKind(batch.kind())
+                        .apply(batch.encoded(), Optional.empty(), TIME)
+                        .reply()))
         .hasSize(2)
         .isEqualTo(batch.applyTo(Optional.empty(), TIME).results());
   }
@@ -97,6 +110,22 @@ class BatchTest {
         };
     var applied = batch(task("PEXPIREAT k 1500")).applyTo(valueOf(1), new ChangeTime(9_000, ahead));
     assertThat(applied.value().map(Value::expiry)).hasValue(new Expiry.At(9_500));
+  }
+
+  @Test
+  void givesEachScriptItsOwnTime() {
+    Task request = task("EVAL return(redis.call('zadd','k',0,redis.call('time')[2])) 1 k");
+    assertThat(batch(request, request).applyTo(Optional.empty(), TIME).results())
+        .flatMap(Task.Result::replies)
+        .containsExactly(Reply.of(1), Reply.of(1));
+  }
+
+  @Test
+  void delaysOnlyWritesAndOnlyForASecondAfterAHold() {
+    Optional<Value> held = batch(Hold.TASK).applyTo(valueOf(1), TIME).value();
+    Batch later = batch(task("GET k"), task("APPEND k x"));
+    assertThat(later.applyTo(held, TIME).results()).hasSize(1);
+    assertThat(later.applyTo(held, ChangeTime.at(2_000)).value()).isEqualTo(valueOf(2));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.cluster.access.Permission;
 import io.gramme.core.model.Blob;
+import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.Value;
 import io.gramme.core.patch.ChangeTime;
@@ -14,6 +15,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,7 +31,8 @@ class KeyCommandsTest {
 
   /** The reply in RESP3, with a space in place of each line end. */
   private String run(String words) {
-    var context = new KeyContext(Blob.utf8("k"), ChangeTime.at(NOW), permissions, lifetime, 30);
+    var context =
+        new KeyContext(Blob.utf8("k"), ChangeTime.at(NOW), permissions, lifetime, 30, true);
     KeyCommand.Step step = KeyCommands.ALL.apply(Command.of(words.split(" ")), value, context);
     if (step.reply() instanceof Reply.Failure) assertThat(step.value()).isEqualTo(value);
     value = step.value();
@@ -56,6 +60,7 @@ class KeyCommandsTest {
         "HSET k a 1 b>-ERR wrong number of arguments for 'hset'; GET>-ERR wrong number; GET j>-ERR a script can use only",
         "SADD k b a b>:2; SMEMBERS k>~2 $1 a $1 b; SSCAN k 0 MATCH b*>*2 $1 0 *1 $1 b; SISMEMBER k a>:1; SREM k a c>:1; SCARD k>:1",
         "SADD k a; TYPE k>+set; GET k>-WRONGTYPE; HGET k a>-WRONGTYPE; SET k a GET>-WRONGTYPE; MGET k>*1 _; SET k a>+OK",
+        "ZADD k 2 a 0.1 b>:2; ZRANGE k 0 0 WITHSCORES>*1 *2 $1 b ,0.10000000000000001; ZREMRANGEBYSCORE k (0.1 +inf>:1; TYPE k>+zset",
         "HSET k a 1; HSCAN k x>-ERR invalid cursor; HSCAN k 0 COUNT 0>-ERR syntax; HSCAN k 0 COUNT 1>*2 $1 0 *2 $1 a $1 1",
         "SET k 123456789012345678901234567890>+OK; APPEND k 1>-ERR a string, or a whole hash or set, has at most 30"
       })
@@ -70,12 +75,49 @@ class KeyCommandsTest {
   void givesTheLifetimeOfTheBucketToKeysThatAreCreatedOrReplaced() {
     lifetime = new Lifetime(60);
     run("INCR k");
-    assertThat(run("TTL k")).isEqualTo(":60");
     run("PERSIST k");
     run("INCR k");
-    assertThat(run("TTL k")).isEqualTo(":-1");
+    assertThat(value.map(Value::expiry)).contains(Expiry.NEVER);
     run("SET k 1");
     assertThat(run("TTL k")).isEqualTo(":60");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "INCR k",
+        "HSET k a b",
+        "SADD k a",
+        "ZADD k 1 a",
+        "APPEND k a",
+        "SET k 0 NX",
+        "SETNX k 0",
+        "SET k 0 KEEPTTL"
+      })
+  void hidesTheLifetimeOfTheBucketUntilAClientSetsOne(String creation) {
+    lifetime = new Lifetime(60);
+    run(creation);
+    run(creation);
+    assertThat(value.map(Value::expiry)).contains(new Expiry.At(NOW + 60_000));
+    repliesAsRedis(
+        "GETEX k; TTL k>:-1; EXPIRE k 5 XX>:0; EXPIRE k 60 NX>:1; TTL k>:60; EXPIRE k 5 NX>:0");
+  }
+
+  @Test
+  void showsALifetimeThatAnotherPortHasSet() {
+    lifetime = new Lifetime(60);
+    run("INCR k");
+    value = value.map(it -> it.expiring(new Expiry.At(NOW + 9_000)));
+    repliesAsRedis("INCR k; TTL k>:9");
+  }
+
+  @Test
+  void limitsTheMembersOfASortedSet() {
+    String members =
+        IntStream.rangeClosed(0, SortedSetCommands.MAX_MEMBERS)
+            .mapToObj(i -> " 0 " + i)
+            .collect(Collectors.joining());
+    assertThat(run("ZADD k" + members)).isEqualTo("-ERR a sorted set has at most 10000 members");
   }
 
   @Test

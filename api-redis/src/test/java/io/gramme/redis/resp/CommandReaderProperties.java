@@ -97,7 +97,14 @@ class CommandReaderProperties {
         .isEqualTo(
             sent.stream()
                 .<Found>map(
-                    it -> it.memoryBytes() > MAX_BYTES ? new Dropped(true) : new Complete(it))
+                    it ->
+                        it.memoryBytes() > MAX_BYTES
+                            ? new Dropped(
+                                true,
+                                it.word(0).size() > CommandReader.MAX_NAME_BYTES
+                                    ? Blob.EMPTY
+                                    : it.word(0))
+                            : new Complete(it))
                 .toList());
   }
 
@@ -112,14 +119,19 @@ class CommandReaderProperties {
   }
 
   @Example
-  void acceptsOnlyPingAsLine() {
-    assertThat(read("ping\r\n\r\n*0\r\nPING\n"))
+  void acceptsLinesOfTextButNothingOfABrowser() {
+    assertThat(read("PING\r\n\r\n*0\r\nPING\n"))
         .containsOnly(new Complete(Command.of("PING")))
         .hasSize(2);
     for (String text :
         List.of(
             "POST / HTTP/1.1\r\n",
-            "GET a\r\n",
+            "GET /k HTTP/1.1\r\nFLUSHDB\r\n",
+            "OPTIONS * HTTP/1.1\r\n",
+            "Host: a\r\n",
+            "\0\3\0\nFLUSHDB\r\n",
+            "POST /" + "a".repeat(400) + "\r\nFLUSHDB\r\n",
+            "GET \"a\r\n",
             "*1\r\n$-1\r\n",
             "*1\r\n:1\r\n",
             "*1\r\n$1\r\nab\r\n",

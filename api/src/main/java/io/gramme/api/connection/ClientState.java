@@ -21,4 +21,9 @@ public interface ClientState {
 
   /** The bytes that the client has announced and not sent. */
   long missingBytes();
+
+  /** Whether its requests still run after it has closed the connection without their responses. */
+  default boolean mayIgnoreResponses() {
+    return false;
+  }
 }

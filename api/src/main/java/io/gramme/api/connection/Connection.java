@@ -36,6 +36,7 @@ public final class Connection<S extends ClientState> implements SocketOwner {
   private Runnable wake = () -> {};
   private boolean isLeaving;
   private boolean isHandedOver;
+  private volatile boolean isReset;
 
   Connection(
       Client<S> client, Connections<S> all, ConnectionSettings settings, PortServices services) {
@@ -136,6 +137,21 @@ public final class Connection<S extends ClientState> implements SocketOwner {
   @Override
   public int maxReadBytes() {
     return (int) Math.min(Integer.MAX_VALUE, client.state.missingBytes() + READ_AHEAD_BYTES);
+  }
+
+  @Override
+  public boolean outlastsClient() {
+    return client.state.mayIgnoreResponses();
+  }
+
+  @Override
+  public void onReset() {
+    isReset = true;
+  }
+
+  /** Whether the client has gone without an orderly close. Thread-safe. */
+  public boolean isReset() {
+    return isReset;
   }
 
   @Override

@@ -107,7 +107,7 @@ final class SocketLogic extends GraphStageLogic {
     ByteBuffer buffer = sockets.buffers().acquire();
     try {
       buffer.clear().limit(Math.min(buffer.capacity(), owner.maxReadBytes()));
-      if (channel.read(buffer) < 0) {
+      if (readInto(buffer) < 0) {
         onEndOfInput();
         return;
       }
@@ -118,6 +118,16 @@ final class SocketLogic extends GraphStageLogic {
     }
     if (received.isEmpty()) await(SelectionKey.OP_READ);
     else deliver();
+  }
+
+  private int readInto(ByteBuffer buffer) throws IOException {
+    try {
+      return channel.read(buffer);
+    } catch (IOException e) {
+      if (!owner.outlastsClient()) throw e;
+      owner.onReset();
+      return -1;
+    }
   }
 
   /** Passes the received bytes on if there is demand, and drops them if there will be none. */
@@ -156,6 +166,9 @@ final class SocketLogic extends GraphStageLogic {
         unsent.copyToBuffer(buffer.clear());
         unsent = unsent.drop(channel.write(buffer.flip()));
       } while (unsent.nonEmpty() && !buffer.hasRemaining());
+    } catch (IOException e) {
+      if (!owner.outlastsClient()) throw e;
+      unsent = ByteString.emptyByteString();
     } finally {
       sockets.buffers().release(buffer);
     }

@@ -14,6 +14,20 @@ public interface SocketOwner {
   /** Reports, on the thread of the stream, that the socket has no room for further bytes. */
   default void onBlocked() {}
 
+  /**
+   * Whether the received bytes still count after the connection has failed. Later output is
+   * dropped.
+   */
+  default boolean outlastsClient() {
+    return false;
+  }
+
+  /**
+   * Reports to such an owner that the client has reset the connection. The end of the input
+   * follows.
+   */
+  default void onReset() {}
+
   /** Whether the socket outlasts its stream, if no bytes are on their way. */
   default boolean isLeaving() {
     return false;

@@ -42,6 +42,11 @@ public enum Feature {
   /** The results are ordinary values, so the format stays. Earlier versions cannot run them. */
   REDIS("redis", 1, "the commands of Redis clients"),
 
+  /**
+   * The results are ordinary values, so the format stays. Earlier versions take them for strings.
+   */
+  SORTED_SETS("sorted_sets", 1, "sorted sets of Redis clients, and the time in their scripts"),
+
   /** Earlier versions ignore it, so the format stays. */
   RING_IDENTITY("ring_identity", 1, "the identity of the ring"),
 

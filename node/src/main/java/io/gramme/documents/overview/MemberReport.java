@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param late the members that keep responding late to it, by their ids: "write" if only their
  *     writes do, and otherwise "read"
  * @param backlogSeconds the kinds of cleanup that have been behind for a minute or longer
+ * @param redisRefusals the refused commands of the last hour, by their reasons
  * @param rejected the running processes that it has rejected for their id
  * @param disk empty until the member has read its free space
  * @param partitionBytes the sizes of its moving partitions, by their numbers
@@ -37,6 +38,7 @@ public record MemberReport(
     List<String> unreachable,
     @JsonInclude(Include.NON_EMPTY) Map<String, String> late,
     @JsonInclude(Include.NON_EMPTY) Map<String, Long> backlogSeconds,
+    @JsonInclude(Include.NON_EMPTY) Map<String, Long> redisRefusals,
     @JsonInclude(Include.NON_EMPTY) List<RejectedProcess> rejected,
     @JsonInclude(Include.NON_EMPTY) List<FailingKey> failingKeys,
     MemberFigures figures,
@@ -71,6 +73,7 @@ public record MemberReport(
           List.of(),
           Map.of(),
           Map.of(),
+          Map.of(),
           List.of(),
           List.of(),
           MemberFigures.NONE,
@@ -98,6 +101,7 @@ public record MemberReport(
   public MemberReport {
     unreachable = List.copyOf(unreachable);
     late = Map.copyOf(late);
+    redisRefusals = Map.copyOf(redisRefusals);
     backlogSeconds = Map.copyOf(backlogSeconds);
     rejected = List.copyOf(rejected);
     failingKeys = List.copyOf(failingKeys);
@@ -115,6 +119,7 @@ public record MemberReport(
         unreachable,
         late,
         backlogSeconds,
+        redisRefusals,
         rejected,
         failingKeys,
         figures,

@@ -64,6 +64,7 @@ public enum Metric {
   HTTP_BODIES_REFUSED(Kind.TOTAL, "Large requests and responses rejected for lack of memory."),
   HTTP_INTERNAL_ERRORS(Kind.TOTAL, "Responses that report an internal error."),
   PROTOBUF_CONNECTIONS(Kind.GAUGE, "Open connections of the Protocol Buffers port."),
+  REDIS_REFUSALS(Kind.TOTAL, "reason", "Refused commands that Redis would run."),
   REDIS_CONNECTIONS(Kind.GAUGE, "Open connections of the Redis port."),
   WRITE_QUEUE_OBJECTS(Kind.GAUGE, "store", "Writes that wait for the disk."),
   WRITE_QUEUE_BYTES(Kind.GAUGE, "store", "Bytes that wait for the disk."),

@@ -18,6 +18,7 @@ public final class NodeStats {
   private final FailedRequests failed = new FailedRequests();
   private final FailingKeys failingKeys = new FailingKeys();
   private final History history;
+  private final RefusedCommands refusedCommands;
   private final Backlogs backlogs = new Backlogs(System::nanoTime);
 
   /** Statistics with the default threshold for slow requests. */
@@ -36,6 +37,7 @@ public final class NodeStats {
     writes = new Latency(nowNanos);
     minute = new MinuteCounts(Metric.COUNTERS, nowNanos);
     history = new History(nowNanos);
+    refusedCommands = new RefusedCommands(nowNanos);
   }
 
   public void count(Metric metric) {
@@ -100,6 +102,10 @@ public final class NodeStats {
   /** The cleanup that is behind. */
   public Backlogs backlogs() {
     return backlogs;
+  }
+
+  public RefusedCommands refusedCommands() {
+    return refusedCommands;
   }
 
   /** The latest slow requests. */

@@ -75,7 +75,8 @@ public record ChangeBatch(
         decisions.add(new Decision.Refused(TOO_MUCH_WORK));
         continue;
       }
-      Optional<ChangeKind.Result> result = kinds.apply(change, value, time);
+      int micros = decisions.size() * ChangeTime.MICROS_PER_MILLI / changes.size();
+      Optional<ChangeKind.Result> result = kinds.apply(change, value, time.plusMicros(micros));
       workBytes += sizeOf(value) + result.map(it -> it.reply().size()).orElse(0);
       if (result.isEmpty()) {
         decisions.add(new Decision.Refused(FAILED));

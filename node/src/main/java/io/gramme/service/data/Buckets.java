@@ -110,6 +110,9 @@ public interface Buckets {
   /** The other members that prevent a renewal outside of consistent types. */
   List<String> membersWithoutPatch();
 
+  /** The other members that prevent a write of a sorted set. */
+  List<String> membersWithoutSortedSets();
+
   /** The number of members of the ring. */
   int members();
 

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Scheduler;
@@ -35,7 +36,7 @@ public final class GossipedBuckets implements Buckets {
   /** The members without a feature, and the objects from which they follow. */
   private record Lacking(Object ring, Object state, Object answers, List<String> members) {}
 
-  private volatile Optional<Lacking> withoutPatch = Optional.empty();
+  private final Map<Feature, Lacking> lastLacking = new ConcurrentHashMap<>();
 
   public GossipedBuckets(
       NodeView view, ActorRef<BucketKeeper.Command> keeper, Scheduler scheduler) {
@@ -137,18 +138,28 @@ public final class GossipedBuckets implements Buckets {
     return all;
   }
 
-  /** Each renewal asks, and the work for a new answer grows with the ring. */
   @Override
   public List<String> membersWithoutPatch() {
+    return oftenLacking(Feature.PATCH);
+  }
+
+  @Override
+  public List<String> membersWithoutSortedSets() {
+    return oftenLacking(Feature.SORTED_SETS);
+  }
+
+  /** Each write asks, and the work for a new answer grows with the ring. */
+  private List<String> oftenLacking(Feature feature) {
+    if (view.ring().isEmpty()) return List.of();
     Object ring = view.ring().orElseThrow();
     Object state = view.state();
     Object answers = view.probeAnswers();
     Optional<Lacking> known =
-        withoutPatch.filter(
-            it -> it.ring() == ring && it.state() == state && it.answers() == answers);
+        Optional.ofNullable(lastLacking.get(feature))
+            .filter(it -> it.ring() == ring && it.state() == state && it.answers() == answers);
     if (known.isPresent()) return known.get().members();
-    List<String> members = membersLacking(Feature.PATCH, false);
-    withoutPatch = Optional.of(new Lacking(ring, state, answers, members));
+    List<String> members = membersLacking(feature, false);
+    lastLacking.put(feature, new Lacking(ring, state, answers, members));
     return members;
   }
 

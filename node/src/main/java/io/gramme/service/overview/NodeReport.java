@@ -219,6 +219,7 @@ public final class NodeReport {
         view.lateness().lasting().entrySet().stream()
             .collect(Collectors.toMap(it -> it.getKey().value(), it -> name(it.getValue()))),
         backlogSeconds(),
+        sources.stats().refusedCommands().lastHour(nanos),
         view.rejected().stream()
             .map(it -> new RejectedProcess(it.id().value(), it.http()))
             .toList(),

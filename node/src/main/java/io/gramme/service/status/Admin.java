@@ -11,6 +11,7 @@ import io.gramme.documents.Replica;
 import io.gramme.documents.RingStatus;
 import io.gramme.documents.SlowList;
 import io.gramme.platform.stats.FailedRequests;
+import io.gramme.platform.stats.RefusedCommands;
 import io.gramme.platform.stats.SlowRequests;
 import java.util.List;
 import java.util.Optional;
@@ -96,6 +97,9 @@ public interface Admin {
 
   /** The failed requests of this node. The front end adds those that fail in its own code. */
   FailedRequests failedRequests();
+
+  /** The counts to which the Redis port adds its refusals. */
+  RefusedCommands refusedCommands();
 
   /** How often reads miss the latest write. */
   Consistency consistency();

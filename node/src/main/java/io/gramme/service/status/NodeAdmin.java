@@ -25,6 +25,7 @@ import io.gramme.platform.stats.FailedRequests;
 import io.gramme.platform.stats.Latency;
 import io.gramme.platform.stats.Metric;
 import io.gramme.platform.stats.NodeStats;
+import io.gramme.platform.stats.RefusedCommands;
 import io.gramme.platform.stats.SlowRequests;
 import io.gramme.service.NodeView;
 import io.gramme.service.QuorumReach;
@@ -333,6 +334,11 @@ public final class NodeAdmin implements Admin {
   @Override
   public FailedRequests failedRequests() {
     return stats.failed();
+  }
+
+  @Override
+  public RefusedCommands refusedCommands() {
+    return stats.refusedCommands();
   }
 
   @Override

@@ -88,6 +88,14 @@ class FindingsTest {
   }
 
   @Test
+  void showsRefusedRedisCommandsAsANotice() {
+    Problem problem = reported("redis_refusals", Map.of("several_keys", 2, "command", 1));
+    assertThat(problem.severity()).isEqualTo(Severity.INFO);
+    assertThat(problem.text())
+        .isEqualTo("cat refused 3 Redis commands in the last hour (command: 1, several_keys: 2).");
+  }
+
+  @Test
   void describesUnreachableMember() {
     Problem problem =
         only(cluster(ONE_DOWN, ANN, BOB, member("cat", Condition.UNREACHABLE, 1_579, Map.of())));

@@ -1,4 +1,4 @@
-package io.gramme.redis.script;
+package io.gramme.redis.command;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -8,13 +8,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Numbers as text, as C's {@code strtod} reads them and its format {@code %g} writes them. */
-final class Numerals {
+public final class Numerals {
 
   /** The precision of {@code tostring} and {@code ..}. */
-  static final int LUA_DIGITS = 14;
+  public static final int LUA_DIGITS = 14;
 
-  /** The precision of the arguments of commands. */
-  static final int COMMAND_DIGITS = 17;
+  /** The precision of the arguments of commands, and of scores. */
+  public static final int COMMAND_DIGITS = 17;
 
   /** Possessive, so that a match takes linear time. */
   private static final Pattern NUMERAL =
@@ -27,14 +27,14 @@ final class Numerals {
   private Numerals() {}
 
   /** Reads a decimal number or a hexadecimal integer; empty for all other texts. */
-  static OptionalDouble parse(String text) {
+  public static OptionalDouble parse(String text) {
     Matcher found = NUMERAL.matcher(text);
     if (!found.matches()) return OptionalDouble.empty();
     return OptionalDouble.of(
         Double.parseDouble(found.start(1) >= 0 ? found.group(1) : found.group(2) + "p0"));
   }
 
-  static String format(double number, int digits) {
+  public static String format(double number, int digits) {
     if (Double.isNaN(number)) return "nan";
     String sign = Math.copySign(1, number) < 0 ? "-" : "";
     if (Double.isInfinite(number)) return sign + "inf";
