@@ -175,3 +175,44 @@ print_rates() {
   done
   say
 }
+
+# Prints commands for 10,000 keys, as lines of text: shared_commands sessions|limits|mix COUNT
+shared_commands() {
+  awk -v load="$1" -v count="$2" -v script="local n = redis.call('incr', KEYS[1]) if n == 1 then redis.call('expire', KEYS[1], 600) end return n" '
+    BEGIN {
+      srand()
+      for (i = 0; i < count; i++) {
+        key = int(rand() * 10000)
+        if (load == "limits" || load == "mix" && rand() < 1 / 3) printf "EVAL \"%s\" 1 limit%d\r\n", script, key
+        else if (rand() < 0.5) printf "GET session%d\r\n", key
+        else printf "SET session%d %0300d EX 600\r\n", key, rand() * 1000000
+      }
+    }'
+}
+
+# The cost of gramme.redis.order for one connection with a full pipeline. The second node keeps only the order of each key.
+measure_redis_order() {
+  local load turn port begin count=3000
+  start_ring_with_redis_port
+  GRAMME_JVM_OPTIONS="$GRAMME_JVM_OPTIONS -Dgramme.redis.order=key" "$ROOT/scripts/dev-cluster" restart 2 >&2
+  await_reply $((FIRST_REDIS_PORT + 7)) OK set resumed yes
+  {
+    say "| one connection | order locks, ops/s | order key, ops/s | ratio |"
+    say "|---|---|---|---|"
+    for load in sessions limits mix; do
+      # The turns up to 0 warm the nodes. The first port changes, because they still gain speed.
+      for ((turn = -1; turn <= 2 * turns; turn++)); do
+        for port in $((6 + (turn & 1))) $((7 - (turn & 1))); do
+          shared_commands "$load" "$count" >"$DIR/commands"
+          begin=$(date +%s%N)
+          redis-cli -h 127.0.0.1 -p $((FIRST_REDIS_PORT + port)) --pipe <"$DIR/commands" >/dev/null || die "Commands of $load failed."
+          ((turn < 1)) || say "$port $(($(date +%s%N) - begin))"
+        done
+      done | awk -v load="$load" -v all=$((2 * turns * count)) '
+        { seconds[$1] += $2 / 1e9 }
+        END { printf "| %s | %.0f | %.0f | %.2f |\n", load, all / seconds[6], all / seconds[7], seconds[7] / seconds[6] }'
+    done
+    say
+  } >>"$BESIDE_REDIS"
+  wipe_ring
+}

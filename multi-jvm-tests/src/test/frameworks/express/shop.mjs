@@ -36,6 +36,8 @@ app.get('/show', ({ session: { user = '-', item = '-' } }, response) => {
 
 app.get('/logout', (request, response, fail) => request.session.destroy(confirm(response, fail)));
 
+app.get('/cache/clear', (_, response, fail) => store.clear(confirm(response, fail)));
+
 app.get(
   '/limited',
   rateLimit({ store: limits, limit: 3, windowMs: 600_000, keyGenerator: (it) => it.query.client }),

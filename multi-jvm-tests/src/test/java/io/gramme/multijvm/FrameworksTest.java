@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Web frameworks use the Redis port unchanged. {@code .ci/install-frameworks} installs them. */
 @Tag("long")
@@ -55,6 +56,29 @@ class FrameworksTest {
   void sharesSessionsCacheAndLimitsBetweenShopsAtThreeNodes(Framework framework)
       throws IOException {
     open(framework, redisPorts()).run();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void clearsACacheOf20000Entries(Framework framework) throws IOException {
+    open(framework, redisPorts().subList(0, 1)).clearLargeCache(20_000);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "rate-limiter-flexible",
+        "ratelimiter",
+        "async-ratelimiter",
+        "redis-semaphore",
+        "redlock"
+      })
+  void limitsOrLocksAcrossThreeNodesWithoutARefusal(String library) {
+    List<String> command = new ArrayList<>(List.of("node", "limits.mjs", library));
+    redisPorts().forEach(port -> command.add(port.toString()));
+    RedisTools.output(new ProcessBuilder(command).directory(Framework.EXPRESS.folder().toFile()));
+    assertThat(JVMS.node(1).client().object("/admin/overview").toString())
+        .doesNotContain("redis_refusals");
   }
 
   @Test

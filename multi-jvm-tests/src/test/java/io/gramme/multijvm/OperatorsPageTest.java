@@ -214,10 +214,14 @@ class OperatorsPageTest {
     String hash = "\1\4city\4Oslo\4note\3a\nb";
     store(keys + "/ann", hashType, hash);
     store(keys + "/tags", "application/vnd.gramme.redis-set", "\1\3jam\3tea");
+    store(
+        keys + "/hits",
+        "application/vnd.gramme.redis-sorted-set",
+        "\1\1a\10@\10\0\0\0\0\0\0\1b\10@\0\0\0\0\0\0\0");
     store(keys + "/torn", hashType, "\1\4city\11Oslo");
     store(keys + "/word", "text/plain", "tea");
     openData(keys);
-    browser.awaitText("hash city: Oslo, note: a\\x0Ab", "set jam, tea");
+    browser.awaitText("hash city: Oslo, note: a\\x0Ab", "set jam, tea", "sorted set b: 2, a: 3");
     openData(keys + "/torn");
     browser.awaitText("The value is not text");
     openData(keys + "/ann");

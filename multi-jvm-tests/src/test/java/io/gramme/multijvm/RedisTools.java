@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -24,11 +26,28 @@ record RedisTools(int port) {
     return run("redis-benchmark", arguments);
   }
 
+  /** Sends lines of text as one pipeline, and fails after an error. */
+  void pipe(int database, List<String> commands) throws IOException {
+    Path file = Files.write(Path.of("target", "commands-" + port), commands);
+    output(
+        new ProcessBuilder(command("redis-cli", "-n", "" + database, "--pipe"))
+            .redirectInput(file.toFile()));
+  }
+
   private String run(String program, String... arguments) {
+    return output(new ProcessBuilder(command(program, arguments)));
+  }
+
+  private List<String> command(String program, String... arguments) {
     List<String> command = new ArrayList<>(List.of(program, "-h", "127.0.0.1", "-p", "" + port));
     command.addAll(List.of(arguments));
+    return command;
+  }
+
+  /** The output of a program that must succeed. */
+  static String output(ProcessBuilder command) {
     try {
-      Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+      Process process = command.redirectErrorStream(true).start();
       var end =
           process
               .onExit()
@@ -36,7 +55,9 @@ record RedisTools(int port) {
               .thenAccept(it -> it.toHandle().destroyForcibly());
       String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
       end.join();
-      assertThat(process.onExit().join().exitValue()).as("%s: %s", command, output).isZero();
+      assertThat(process.onExit().join().exitValue())
+          .as("%s: %s", command.command(), output)
+          .isZero();
       return output;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -3,6 +3,7 @@ package io.gramme.multijvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.multijvm.Shops.Visitor;
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -24,6 +25,26 @@ record ShopCycle(Framework framework, Shops shops, RedisTools store, int databas
     expire();
     if (framework.hasRateLimit()) exceedRateLimit();
     if (framework.hasCache()) useCache();
+  }
+
+  /**
+   * Fills the cache with copies of one of its names, and clears it. Express clears its sessions.
+   */
+  void clearLargeCache(int entries) throws IOException {
+    Visitor eve = shops.visitor();
+    eve.get(framework.hasCache() ? "/cache/fetch?key=tea&value=3" : "/change?item=tea");
+    String name =
+        keys().stream()
+            .filter(it -> it.endsWith("tea") || it.startsWith("sess:"))
+            .findFirst()
+            .orElseThrow();
+    store.pipe(
+        database, IntStream.range(0, entries).mapToObj(i -> "SET " + name + i + " 1").toList());
+    assertThat(keys()).hasSizeGreaterThan(entries);
+    eve.get("/cache/clear");
+    // A library can stop to wait for the reply.
+    Waiting.that("the cache is empty")
+        .until(() -> keys().stream().noneMatch(it -> it.startsWith(name)));
   }
 
   private void logInChangeAndLogOut() {

@@ -15,6 +15,7 @@ import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -26,6 +27,8 @@ record RedisClient(InetSocketAddress address, int node, HistoryFile history) {
 
   /** Longer than a command may wait in the node. */
   private static final int TIMEOUT_MILLIS = 15_000;
+
+  private static final int LOCK_ATTEMPTS = 3;
 
   private static final String UNLOCK =
       "if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call('DEL', KEYS[1])";
@@ -55,6 +58,52 @@ record RedisClient(InetSocketAddress address, int node, HistoryFile history) {
         sent.add(append(key, command, beginMicros, new Answer(withoutReply, 0, e.toString())));
     }
     return sent;
+  }
+
+  /**
+   * Adds 1 under a lock. One pipeline takes the lock and reads, and a second one writes and
+   * releases it. The history gets an increment, so its check finds a lost update.
+   *
+   * @return whether the lock is certainly not left behind
+   */
+  boolean incrementUnderLock(Key key) {
+    String lock = key.name() + ":lock";
+    long beginMicros = history.nowMicros();
+    try (Socket socket = new Socket()) {
+      try {
+        socket.connect(address, TIMEOUT_MILLIS);
+      } catch (IOException closed) {
+        return true;
+      }
+      socket.setSoTimeout(TIMEOUT_MILLIS);
+      for (int i = 0; i < LOCK_ATTEMPTS; i++) {
+        List<Answer> first = exchange(socket, "SET " + lock + " 1 NX", "GET " + key.name());
+        if (first.get(0).outcome() == Outcome.REJECTED) return true;
+        if (first.get(0).equals(Answer.of(0))) continue;
+        if (first.stream().anyMatch(it -> it.outcome() != Outcome.SUCCEEDED)) return false;
+        long next = first.get(1).result() + 1;
+        List<Answer> second = exchange(socket, "SET " + key.name() + " " + next, "DEL " + lock);
+        append(
+            key,
+            RedisCommand.of(RedisCommand.Verb.INCR),
+            beginMicros,
+            second.get(0).equals(Answer.of(1)) ? Answer.of(next) : second.get(0));
+        return second.stream().allMatch(Answer.of(1)::equals);
+      }
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private static List<Answer> exchange(Socket socket, String first, String second) {
+    try {
+      socket.getOutputStream().write((first + "\r\n" + second + "\r\n").getBytes(ISO_8859_1));
+      var in = new BufferedReader(new InputStreamReader(socket.getInputStream(), ISO_8859_1));
+      return List.of(answer(in), answer(in));
+    } catch (IOException e) {
+      return Collections.nCopies(2, new Answer(Outcome.UNKNOWN, 0, e.toString()));
+    }
   }
 
   private RedisRequest append(Key key, RedisCommand command, long beginMicros, Answer answer) {

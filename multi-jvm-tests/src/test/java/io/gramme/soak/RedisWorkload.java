@@ -13,17 +13,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 
 /**
  * The Redis clients of a run. At each tick, the clients of all nodes send a short pipeline for one
- * key at the same moment. Thread-safe.
+ * key at the same moment. At some ticks they also change a value under a lock. Thread-safe.
  */
 final class RedisWorkload {
 
   private static final long TICK_MICROS = 700_000;
   private static final int MAX_PIPELINE = 2;
+  private static final int TICKS_PER_LOCK = 4;
 
   /** A key lives through several faults. */
   private static final int COMMANDS_PER_KEY = 120;
@@ -56,6 +58,10 @@ final class RedisWorkload {
   private final IntFunction<InetSocketAddress> addresses;
   private final HistoryFile history;
   private final List<Key> keys = new ArrayList<>();
+
+  /** A lock has no lifetime, so after each failure the clients continue with another key. */
+  private final AtomicInteger lockedKeys = new AtomicInteger();
+
   private int commands;
   private int unknown;
   private long lastValue;
@@ -77,6 +83,10 @@ final class RedisWorkload {
     RedisClient client = client(node);
     while (!isStopped.getAsBoolean()) {
       TimeUnit.MICROSECONDS.sleep(TICK_MICROS - history.nowMicros() % TICK_MICROS);
+      int locked = lockedKeys.get();
+      if (history.nowMicros() / TICK_MICROS % TICKS_PER_LOCK == 0
+          && !client.incrementUnderLock(key("locked" + locked)))
+        lockedKeys.compareAndSet(locked, locked + 1);
       client.send(currentKey(), nextPipeline()).forEach(this::note);
     }
   }
@@ -89,6 +99,8 @@ final class RedisWorkload {
   synchronized void audit(List<Integer> members, boolean isLast) throws InterruptedException {
     for (int i = isLast ? 0 : audited; i < keys.size(); i++)
       read(members.get(i % members.size()), keys.get(i));
+    for (int i = 0; i <= lockedKeys.get(); i++)
+      read(members.get(i % members.size()), key("locked" + i));
     if (keys.isEmpty()) return;
     // The latest key continues in the next round.
     audited = keys.size() - 1;
@@ -110,10 +122,13 @@ final class RedisWorkload {
     return new RedisClient(addresses.apply(node), node, history);
   }
 
+  private static Key key(String name) {
+    return new Key(Key.Kind.CONSISTENT, Buckets.REPLICAS, Key.Quorum.STRICT, name);
+  }
+
   private synchronized Key currentKey() {
     if (keys.isEmpty() || commands >= COMMANDS_PER_KEY || unknown >= UNKNOWN_PER_KEY) {
-      keys.add(
-          new Key(Key.Kind.CONSISTENT, Buckets.REPLICAS, Key.Quorum.STRICT, "r" + keys.size()));
+      keys.add(key("r" + keys.size()));
       commands = 0;
       unknown = 0;
     }
