@@ -41,7 +41,7 @@ class NodeSettingsTest {
                 1L << 30,
                 Duration.ofHours(3),
                 Duration.ofSeconds(10),
-                32,
+                256,
                 4 << 20,
                 Duration.ofSeconds(5)));
     assertThat(settings.admission())

@@ -299,6 +299,7 @@ class NodeMetricsTest {
             Metric.HTTP_INTERNAL_ERRORS,
             Metric.PROTOBUF_CONNECTIONS,
             Metric.REDIS_CONNECTIONS,
+            Metric.REDIS_REFUSALS,
             Metric.READY,
             Metric.CERTIFICATE_EXPIRES_SECONDS,
             Metric.CLOCK_SKEW_SECONDS,
