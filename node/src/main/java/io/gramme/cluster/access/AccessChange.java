@@ -48,7 +48,8 @@ public sealed interface AccessChange {
       Optional<User> existing = now.user(user.name());
       if (existing.isPresent() && !existing.get().hasLoginOf(user))
         return new Refused("there is a user " + user.name() + " already");
-      return addition(now, key(), EntryValue.of(existing.orElse(user)));
+      return addition(
+          now, key(), EntryValue.of(existing.orElseGet(() -> user.after(now.at(key())))));
     }
   }
 
@@ -189,11 +190,12 @@ public sealed interface AccessChange {
     return new Refused("there is no user " + name);
   }
 
-  private static Decision conflicting(String name) {
+  /** The result of each change of a {@linkplain User#isConflicting conflicting} user. */
+  static Refused conflicting(String name) {
     return new Refused(
-        "two operators added a user "
+        "two commands added a user "
             + name
-            + " while the ring was divided, and neither can send requests: remove "
+            + " with different logins, at the same time or while the ring was divided, and neither login is valid: remove "
             + name
             + " and add it again");
   }

@@ -12,7 +12,7 @@ import javax.crypto.spec.PBEKeySpec;
  * HMAC-SHA-256.
  *
  * @param rounds the number of iterations; 0 for {@link #NONE}
- * @param salt random bytes
+ * @param salt differs between users, and between rings
  * @param hash the result
  */
 public record Password(int rounds, Blob salt, Blob hash) {
@@ -20,7 +20,7 @@ public record Password(int rounds, Blob salt, Blob hash) {
   /** The password of a user without one. It accepts no text. */
   public static final Password NONE = new Password(0, Blob.EMPTY, Blob.EMPTY);
 
-  /** The number of random bytes of a salt. */
+  /** The size of a salt. */
   public static final int SALT_BYTES = 16;
 
   /** The highest length of a new password. */

@@ -1,5 +1,9 @@
 package io.gramme.cluster.access;
 
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.Version;
 import io.gramme.core.model.Network;
 import io.gramme.core.model.NodeId;
 import java.net.InetAddress;
@@ -11,7 +15,7 @@ import java.util.Set;
  * A user with the permissions that apply now.
  *
  * @param name 1 to 64 letters, digits, {@code - _ .}
- * @param id a random number, not 0. A later user with the same name has another one, and no grants
+ * @param id not 0. A later user with the same name has another one, and no grants
  * @param from the networks from which the user may send requests; empty for all
  * @param secrets at most {@link #MAX_SECRETS}, the oldest first
  * @param password {@link Password#NONE} if the user has none
@@ -54,6 +58,32 @@ public record User(
     grants = Map.copyOf(grants);
   }
 
+  /**
+   * A new user. Its id follows from its login, so equal additions at several nodes merge into one
+   * user, and different ones into a {@link #conflicting} one.
+   */
+  public static User of(String name, List<Network> from, List<Secret> secrets, Password password) {
+    Hasher login = Hashing.sha256().newHasher().putUnencodedChars(name + from);
+    secrets.forEach(secret -> login.putBytes(secret.hash().bytes()));
+    long id = login.putBytes(password.hash().bytes()).hash().asLong() | 1;
+    return new User(name, id, from, secrets, password, Map.of());
+  }
+
+  /** This new user in the place of removed ones, whose grants must not apply to it. */
+  User after(Siblings removed) {
+    long next = id;
+    for (Version version : removed.versions())
+      next ^=
+          Hashing.sha256()
+                  .newHasher()
+                  .putLong(version.dot().writerId())
+                  .putLong(version.dot().counter())
+                  .hash()
+                  .asLong()
+              << 1;
+    return new User(name, next, from, secrets, password, grants);
+  }
+
   /** Whether a text is valid as the name of a new user. */
   public static boolean isName(String text) {
     return NodeId.isValid(text) && !RESERVED.contains(text);
@@ -72,19 +102,22 @@ public record User(
   }
 
   /**
-   * The result of two concurrent additions of one name. No credentials belong to it, so an operator
-   * has to remove it and add it again.
+   * The result of two concurrent additions of one name with different logins. No credentials belong
+   * to it, so an operator has to remove it and add it again.
    */
   static User conflicting(String name) {
     return new User(name, 0, List.of(), List.of(), Password.NONE, Map.of());
   }
 
-  /** Whether another user has the same secrets, of which it has at least one, and networks. */
+  /** Whether another user has the same secrets, password and networks. */
   boolean hasLoginOf(User other) {
-    return !secrets.isEmpty() && secrets.equals(other.secrets) && from.equals(other.from);
+    return (!secrets.isEmpty() || password.isSet())
+        && secrets.equals(other.secrets)
+        && password.equals(other.password)
+        && from.equals(other.from);
   }
 
-  boolean isConflicting() {
+  public boolean isConflicting() {
     return id == 0;
   }
 

@@ -1,5 +1,7 @@
 package io.gramme.service.security;
 
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
 import io.gramme.cluster.access.AccessCatalog;
 import io.gramme.cluster.access.AccessChange;
 import io.gramme.cluster.access.AccessKeeper;
@@ -13,6 +15,7 @@ import io.gramme.cluster.access.Secret;
 import io.gramme.cluster.access.SecurityLevels;
 import io.gramme.cluster.access.User;
 import io.gramme.cluster.catalog.CatalogKeeper;
+import io.gramme.cluster.liveness.NodeAddress;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Deadline;
 import io.gramme.core.model.Excerpt;
@@ -26,9 +29,9 @@ import io.gramme.service.NodeView;
 import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -159,9 +162,19 @@ public final class AccessService implements Access {
           id);
     }
     String password = login.password().get();
-    return CompletableFuture.supplyAsync(
-            () -> Password.of(password, Blob.wrap(bytes(Password.SALT_BYTES))), blocking)
+    return CompletableFuture.supplyAsync(() -> Password.of(password, saltOf(name)), blocking)
         .thenCompose(stored -> add(name, from, List.of(), stored, Optional.empty(), id));
+  }
+
+  /**
+   * All members compute the same salt, so that equal additions merge. The ids of their data
+   * directories are random, so no other ring has it.
+   */
+  private Blob saltOf(String name) {
+    Hasher salt = Hashing.sha256().newHasher().putUnencodedChars(name);
+    for (NodeAddress member : view.state().addresses().entries().values())
+      salt.putUnencodedChars(" " + member.directoryId());
+    return Blob.wrap(Arrays.copyOf(salt.hash().asBytes(), Password.SALT_BYTES));
   }
 
   private CompletionStage<AdminResult> add(
@@ -171,7 +184,7 @@ public final class AccessService implements Access {
       Password password,
       Optional<String> shown,
       ChangeId id) {
-    User user = new User(name, random.nextLong() | 1, from, secrets, password, Map.of());
+    User user = User.of(name, from, secrets, password);
     return change(new AccessChange.AddUser(user), id, named(name, shown));
   }
 
@@ -243,7 +256,33 @@ public final class AccessService implements Access {
             replyTo -> new AccessKeeper.Change(change, id, deadline, replyTo),
             TIMEOUT,
             scheduler)
-        .handle((outcome, failure) -> result(outcome, shown));
+        .handle((outcome, failure) -> result(outcome, shown))
+        .thenApply(
+            result ->
+                result instanceof AdminResult.Done
+                    ? lostLogin(change, success).map(AdminResult::refused).orElse(result)
+                    : result);
+  }
+
+  /**
+   * Why a stored login is not valid. A peer sends its own concurrent change before it confirms that
+   * of this node, so the catalog has both.
+   */
+  private Optional<String> lostLogin(AccessChange change, Record success) {
+    if (!(success instanceof ChangedUser changed)) return Optional.empty();
+    Optional<User> user = catalog().user(changed.name());
+    if (change instanceof AccessChange.AddUser)
+      return user.filter(User::isConflicting)
+          .map(it -> AccessChange.conflicting(it.name()).reason());
+    return user.filter(
+            it ->
+                change instanceof AccessChange.AddSecret added
+                    && !it.secrets().contains(added.secret()))
+        .map(
+            it ->
+                "another command has changed the secrets of "
+                    + it.name()
+                    + " meanwhile, and this secret is not valid");
   }
 
   /** The result for the operator. There is no outcome after a timeout. */

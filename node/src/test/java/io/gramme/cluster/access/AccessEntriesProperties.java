@@ -249,7 +249,8 @@ class AccessEntriesProperties {
     assertThat(bob.entries.catalog().users()).isEmpty();
     assertThat(bob.apply(addShop(8, OTHER_SECRET))).isTrue();
     ann.receive(bob.entries);
-    assertThat(ann.entries.catalog().user("shop").orElseThrow().id()).isEqualTo(8);
+    assertThat(ann.entries.catalog().user("shop").orElseThrow().secrets())
+        .containsExactly(OTHER_SECRET);
   }
 
   @Example
@@ -289,6 +290,49 @@ class AccessEntriesProperties {
     assertThat(ann.apply(new AccessChange.RemoveSecret("shop"))).isTrue();
     User shop = ann.entries.catalog().user("shop").orElseThrow();
     assertThat(shop.secrets()).containsExactly(OTHER_SECRET);
+  }
+
+  @Property
+  void equalAdditionsMergeAndInheritNoGrant(@ForAll boolean hasPassword) {
+    AccessChange addition =
+        new AccessChange.AddUser(
+            hasPassword
+                ? User.of("shop", List.of(), List.of(), Password.of("word", Blob.utf8("salt"), 1))
+                : User.of("shop", List.of(), List.of(SECRET), Password.NONE));
+    AccessEntries entries = AccessEntries.EMPTY;
+    for (int life = 0; life < 3; life++) {
+      entries = twice(entries, addition, 3 * life + 1);
+      assertThat(entries.catalog().user("shop").orElseThrow().grants()).isEmpty();
+      assertThat(addition.on(entries)).isInstanceOf(AccessChange.Write.class);
+      entries = twice(entries, grant(CARTS, Permission.GET), 3 * life + 2);
+      assertThat(entries.permissions("shop", CARTS)).containsExactly(Permission.GET);
+      entries = twice(entries, new AccessChange.RemoveUser("shop"), 3 * life + 3);
+    }
+  }
+
+  @Example
+  void differentSecretsDoNotMerge() {
+    User one = User.of("shop", List.of(), List.of(SECRET), Password.NONE);
+    assertThat(one.both(User.of("shop", List.of(), List.of(OTHER_SECRET), Password.NONE)))
+        .isEqualTo(User.conflicting("shop"));
+  }
+
+  /** The entries after two nodes have made a change at the same time. */
+  private static AccessEntries twice(AccessEntries before, AccessChange change, long counter) {
+    Payload payload = ((AccessChange.Write) change.on(before)).payload();
+    AccessEntries after = before;
+    for (int node = 1; node <= 2; node++)
+      after =
+          after.merge(
+              Map.of(
+                  change.key(),
+                  before.changed(
+                      change.key(),
+                      payload,
+                      new Dot(node, counter),
+                      ChangeId.NONE,
+                      HybridTime.ZERO)));
+    return after;
   }
 
   /** Journals contain these bytes. */
