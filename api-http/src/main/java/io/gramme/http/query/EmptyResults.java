@@ -50,6 +50,10 @@ final class EmptyResults {
     if (!pages.isEmpty()) return CompletableFuture.completedStage(response);
     Query query = asked.query();
     List<String> sentences = mistakesIn(query.range());
+    if (query.range().index().kind() == IndexName.Kind.TEXT
+        && query.expression().needsUnfoldedText())
+      sentences.add(
+          "term_regex has characters that no term of a _text index has, because its terms are folded; write it in lower case");
     return isUnknown(query, pages)
         .thenApply(
             isUnknown -> {

@@ -46,7 +46,7 @@ final class FoldedText {
             Blob.wrap(Bytes.concat(folded.bytes(), Arrays.copyOfRange(bytes, end, bytes.length)))));
   }
 
-  private static String fold(String text) {
+  static String fold(String text) {
     return CharMatcher.ascii().matchesAllOf(text)
         ? Ascii.toLowerCase(text)
         : Unicode.FOLDING.normalize(text);

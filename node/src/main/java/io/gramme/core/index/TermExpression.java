@@ -2,6 +2,7 @@ package io.gramme.core.index;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import com.google.common.base.Ascii;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.gramme.core.model.Blob;
@@ -24,6 +25,15 @@ public final class TermExpression {
 
   /** A match cannot be interrupted. This number of steps takes about a tenth of a second. */
   private static final long MAX_STEPS_PER_TERM = 1 << 22;
+
+  /** Escapes, named classes, flags, and the names of groups. */
+  private static final Pattern NO_LITERALS =
+      Pattern.compile(
+          "\\\\[pPx]\\{[^}]*\\}|\\\\x..|\\\\[pP]?.|\\[:\\^?\\w+:\\]|\\(\\?P?<\\w+>|\\(\\?[\\w-]*");
+
+  private static final Pattern CLASS_OF_CAPITALS = Pattern.compile("\\[([A-Z](-[A-Z])?)+\\]");
+  private static final Pattern CLASS = Pattern.compile("\\[\\^?\\]?[^\\]]*\\]");
+  private static final Pattern IGNORES_CASE = Pattern.compile("\\(\\?[msU]*i");
 
   private final Blob text;
   private final Pattern pattern;
@@ -54,6 +64,18 @@ public final class TermExpression {
               .formatted(e.getDescription()),
           e);
     }
+  }
+
+  /**
+   * Whether it names a character that no folded text has, such as a capital letter. A class counts
+   * only if it has nothing but capital letters.
+   */
+  public boolean needsUnfoldedText() {
+    String literals = NO_LITERALS.matcher(text.text()).replaceAll(" ");
+    literals = CLASS_OF_CAPITALS.matcher(literals).replaceAll("A");
+    literals = CLASS.matcher(literals).replaceAll(" ");
+    if (IGNORES_CASE.matcher(text.text()).find()) literals = Ascii.toLowerCase(literals);
+    return !FoldedText.fold(literals).equals(literals);
   }
 
   public Blob text() {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TermExpressionTest {
@@ -117,5 +118,22 @@ class TermExpressionTest {
 
   private static TermExpression parse(String text) {
     return TermExpression.parse(Blob.utf8(text));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "^Ann,true",
+    "^[A-Z]nn,true",
+    "straße,true",
+    "(?i)Ä,true",
+    "^ann,false",
+    "(?i)^Ann,false",
+    "[Aa]nn,false",
+    "[^A-Z],false",
+    "\\W\\pL\\p{Ll}\\xC3,false",
+    "(?P<X>ä),false"
+  })
+  void findsCharactersThatNoFoldedTextHas(String text, boolean isFound) {
+    assertThat(TermExpression.parse(Blob.utf8(text)).needsUnfoldedText()).isEqualTo(isFound);
   }
 }
