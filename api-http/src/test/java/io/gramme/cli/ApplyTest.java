@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.collect.Lists;
 import io.gramme.cli.session.ConnectionOptions;
 import io.gramme.cli.session.NodeClient;
 import io.gramme.cli.session.NodeUnreachableException;
@@ -15,8 +16,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -102,6 +105,56 @@ class ApplyTest {
         apply(text, Stream.concat(Stream.of("--json"), Stream.of(options)).toArray(String[]::new));
     assertThat(run.exit()).as(run.toString()).isZero();
     return changesIn(run.out());
+  }
+
+  @Test
+  void hasTheResultOfOneRunAfterThreeAtOnce() throws Exception {
+    String file =
+        saved(
+            SHOP.replace(
+                "users {", "users {\n@person { password_file = second, grants.any = [get] }"));
+    List<CompletableFuture<CommandRun>> all =
+        IntStream.range(0, 3)
+            .mapToObj(
+                member ->
+                    CompletableFuture.supplyAsync(
+                        () -> CommandRun.at(ring.address(member), "", "apply", file)))
+            .toList();
+    for (CompletableFuture<CommandRun> each : all)
+      assertThat(each.get().exit()).as("%s", each.get()).isZero();
+    assertThat(run("apply", file).out()).contains("matches the file, after no changes");
+  }
+
+  @Test
+  void keepsAnOwnValueThatEqualsThatOfTheType() throws Exception {
+    assertThat(
+            changes(
+                "types.@t {}, buckets.\"@t/b\" { gramme_expires_in = 0, gramme_changes = false }"))
+        .hasSize(2);
+    changes("types.@t { gramme_expires_in = 60, gramme_changes = true }");
+    JsonNode properties = ring.read("/types/" + name + "t/buckets/b/props").required("props");
+    assertThat(properties.required("gramme_expires_in").asInt()).isZero();
+    assertThat(properties.path("gramme_changes").asBoolean()).isFalse();
+  }
+
+  @Test
+  void namesWhatStaysWithCommandsThatRemoveIt() throws Exception {
+    changes(SHOP.replace("@docs {", "@docs { w = 3, gramme_changes = true,"));
+    String less =
+        """
+    types.@docs {}
+    buckets."@docs/my people" { gramme_indexes.city_bin = "/city" }
+    users.@shop { secret_file = second, from = ["10.1.0.0/16"], grants."@docs/my people" = [get] }
+    """;
+    String out = apply(less).out();
+    assertThat(out)
+        .contains("w=3", "kind_bin", "age_int", "1800", "has put on", "second secret", "and more");
+    for (String line : Lists.reverse(out.lines().filter(it -> it.startsWith("Beyond")).toList())) {
+      CommandRun removal =
+          run(line.replaceFirst(".*To remove it: \\S+ ", "").replace("'", "").split(" "));
+      assertThat(removal.exit()).as("%s: %s", line, removal).isZero();
+    }
+    assertThat(apply(less).out()).contains("matches the file").doesNotContain("Beyond");
   }
 
   private List<String> changesIn(String json) throws IOException {

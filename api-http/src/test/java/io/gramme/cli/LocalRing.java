@@ -14,6 +14,7 @@ import io.gramme.cli.session.ObjectResponse;
 import io.gramme.process.PbConnection;
 import io.gramme.process.RedisConnection;
 import io.gramme.process.WholeNode;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -93,6 +94,14 @@ public final class LocalRing {
   void stop(int member) throws Exception {
     running.remove(member).stop();
     until(() -> read(0, "/stats").path("connected_nodes").size() < running.size());
+  }
+
+  /** Starts a member again with an empty data directory. */
+  void loseDisk(int member) throws Exception {
+    stop(member);
+    Files.move(folder.resolve(IDS.get(member)), folder.resolve("lost"));
+    start(member);
+    awaitSettled();
   }
 
   public void stop() throws Exception {

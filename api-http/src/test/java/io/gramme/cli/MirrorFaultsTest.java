@@ -144,7 +144,7 @@ class MirrorFaultsTest {
         throws Exception {
       synchronized (random) {
         if (writesLeft == 0) throw new MirrorPair.Kill();
-        if (request.path().equals("/internal/records")) return disturbed(node, request, client);
+        if (request.path().startsWith("/internal/records")) return disturbed(node, request, client);
       }
       return client.exchange(node, request);
     }

@@ -95,7 +95,7 @@ record MirrorPair(LocalRing source, LocalRing target, Path state, List<String> s
 
   /** Whether a request writes records that belong to a type. */
   static boolean writesInto(String type, ObjectRequest request) {
-    return request.path().equals("/internal/records")
+    return request.path().startsWith("/internal/records")
         && RecordBatch.fromBytes(Blob.wrap(request.body())).items().stream()
             .map(item -> item.key().bucket())
             .anyMatch(it -> it.type().equals(type) && !it.name().text().equals("gramme-mirror"));

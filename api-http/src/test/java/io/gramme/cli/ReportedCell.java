@@ -10,15 +10,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One command in one state of {@link ReportedSuccessTest}. Commands run at the third member, and
- * checks at the first.
+ * One command in one state of {@link ReportedSuccessTest}. Checks run at the first member.
  *
  * @param name that of its own bucket, user and files; {@code @} in a command or a path stands for
  *     it
+ * @param member where the command runs; {@code #} stands for it
  */
-record ReportedCell(LocalRing ring, GrammeClient client, Path folder, String name) {
+record ReportedCell(LocalRing ring, GrammeClient client, Path folder, String name, int member) {
 
-  static final int MEMBER = 2;
+  String address() {
+    return ring.address(member);
+  }
 
   /** A command has failed or warned, and so has promised nothing. */
   static final class NoSuccessException extends RuntimeException {
@@ -44,14 +46,14 @@ record ReportedCell(LocalRing ring, GrammeClient client, Path folder, String nam
   }
 
   CommandRun runWithAnyExit(String command, String input) {
-    CommandRun run = CommandRun.at(ring.address(MEMBER), input, words(command));
+    CommandRun run = CommandRun.at(address(), input, words(command));
     if ((run.out() + run.err()).contains("Warning")) throw new NoSuccessException(run);
     return run;
   }
 
   /** For a command whose exit code is a promise also beside its warnings. */
   CommandRun runWithAnyWarning(String command) {
-    return CommandRun.at(ring.address(MEMBER), "", words(command));
+    return CommandRun.at(address(), "", words(command));
   }
 
   Bucket<String> bucket() {
@@ -96,7 +98,7 @@ record ReportedCell(LocalRing ring, GrammeClient client, Path folder, String nam
 
   private String[] words(String command) {
     return Stream.of(named(command).split(" "))
-        .map(it -> it.replace("~", folder.toString()))
+        .map(it -> it.replace("#", "-at" + member).replace("~", folder.toString()))
         .toArray(String[]::new);
   }
 

@@ -31,22 +31,22 @@ final class ReportedCopies {
             "import",
             cell ->
                 cell.run(
-                    "import - --bucket @ --key id --declare m:num --add-missing --state ~/@",
+                    "import - --bucket @ --key id --declare m:num --add-missing --state ~/@#",
                     "id,m\nk8,8\nk9,9\n"),
             (cell, out) -> assertThat(cell.found("m_num/0/9")).containsExactly("k8", "k9")),
         new Row<>(
             "import --overwrite",
-            cell -> cell.run("import - --bucket @ --key id --overwrite --state ~/@", ROWS),
+            cell -> cell.run("import - --bucket @ --key id --overwrite --state ~/@#", ROWS),
             (cell, out) ->
                 assertThat(cell.read("/buckets/@/keys/k1?r=all").path("m").asInt()).isEqualTo(8)),
         new Row<>(
             "import of properties",
-            cell -> cell.run("import - --state ~/@", export(cell, OF_BUCKET)),
+            cell -> cell.run("import - --state ~/@#", export(cell, OF_BUCKET)),
             ReportedCopies::sparesKeys),
         ReportedRows.withType(
             new Row<>(
                 "import of a type",
-                cell -> cell.run("import - --state ~/@ --json", export(cell, OF_TYPE)),
+                cell -> cell.run("import - --state ~/@# --json", export(cell, OF_TYPE)),
                 (cell, out) -> assertThat(out).contains("gramme_expires_in is 0 in the source"))),
         new Row<>(
             "import --verify",
@@ -77,8 +77,8 @@ final class ReportedCopies {
         new Row<>(
                 "export --from-backup after a delete",
                 cell -> {
-                  cell.run("export @ --from-backup ~/@/backups -o ~/@.jsonl");
-                  return cell.run("import ~/@.jsonl --add-missing --state ~/@/state");
+                  cell.run("export @ --from-backup ~/@/backups -o ~/@#.jsonl");
+                  return cell.run("import ~/@#.jsonl --add-missing --state ~/@#");
                 },
                 ReportedCopies::hasKeysOfBackup)
             .creating(ReportedCopies::backUpOtherRing)
@@ -88,9 +88,7 @@ final class ReportedCopies {
   /** The ring has keys of other cells, so each restore warns that deleted ones can return. */
   private static CommandRun restored(ReportedCell cell, String options) {
     return cell.runWithAnyWarning(
-        "restore --from ~/@/backups --keep-properties --into "
-            + cell.ring().address(ReportedCell.MEMBER)
-            + options);
+        "restore --from ~/@/backups --keep-properties --into " + cell.address() + options);
   }
 
   private static void deleteKeyOfBackup(ReportedCell cell) throws Exception {
@@ -104,8 +102,9 @@ final class ReportedCopies {
 
   /** The lines of an export about the bucket of a cell. */
   private static String exported(ReportedCell cell, String command) throws IOException {
-    cell.run(command + " -o ~/@.jsonl");
-    try (Stream<String> all = Files.lines(cell.folder().resolve(cell.name() + ".jsonl"))) {
+    cell.run(command + " -o ~/@#.jsonl");
+    try (Stream<String> all =
+        Files.lines(cell.folder().resolve(cell.name() + "-at" + cell.member() + ".jsonl"))) {
       return all.filter(it -> it.contains('"' + cell.name() + '"'))
           .collect(Collectors.joining("\n"));
     }

@@ -35,10 +35,7 @@ final class ReportedMirrors {
     try {
       String rings =
           "mirror --type default --bucket @ --from %s --into %s --state %s "
-              .formatted(
-                  cell.ring().address(ReportedCell.MEMBER),
-                  target.address(),
-                  folder.resolve("state"));
+              .formatted(cell.address(), target.address(), folder.resolve("state"));
       for (String command : commands)
         cell.run(
             command.startsWith("--")

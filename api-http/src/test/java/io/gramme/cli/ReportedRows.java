@@ -157,6 +157,8 @@ final class ReportedRows {
                             .path("default/" + cell.name())
                             .toString())
                     .contains("n_num")),
+        command("types", (cell, out) -> assertThat(out).contains(cell.name()))
+            .writing(cell -> cell.send("POST", "/types/@", "{'props':{}}")),
         command(
             "types create @ n_val=1",
             (cell, out) ->
@@ -165,7 +167,10 @@ final class ReportedRows {
 
   private static List<Row<?>> ofUsers() {
     return List.of(
-        command("user add new-@", (cell, out) -> assertThat(cell.user("new-@")).isNotEmpty()),
+        command(
+            "user add new-@",
+            (cell, out) -> assertThat(cell.user("new-@")).contains("\"secrets\":1")),
+        command("user list", (cell, out) -> assertThat(out).contains("default/" + cell.name())),
         command("user remove @", (cell, out) -> assertThat(cell.user("@")).isEmpty()),
         command(
             "user secret @", (cell, out) -> assertThat(cell.user("@")).contains("\"secrets\":2")),

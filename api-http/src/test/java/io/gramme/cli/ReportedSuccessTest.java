@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,6 +42,8 @@ class ReportedSuccessTest {
     HEALTHY,
     EMPTY_BUCKET,
     SECOND_RUN,
+    /** The same command runs at the two other members at the same time. */
+    THREE_AT_ONCE,
     CUT_OFF,
     /** The bucket has r=1 and w=1, so that the member can serve it alone. */
     CUT_OFF_AFTER_MISSED_WRITES_WITH_R_1,
@@ -53,6 +56,7 @@ class ReportedSuccessTest {
   private static final Set<String> ALWAYS_WARNING =
       Set.of("props @ --reset", "props @ gramme_indexes={}", "empty @ --reset-properties --yes");
 
+  private static final int MEMBER = 2;
   private static final List<Row<?>> ROWS = ReportedRows.all();
 
   @TempDir private Path folder;
@@ -60,23 +64,24 @@ class ReportedSuccessTest {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<DynamicTest> checks = new ArrayList<>();
   private LocalRing ring;
-  private GrammeClient client;
+  private final List<GrammeClient> clients = new ArrayList<>();
 
   @BeforeEach
   void start() throws Exception {
     ring = LocalRing.create(folder, 3, 8);
     Duration timeout = Duration.ofSeconds(30);
-    client =
-        GrammeClient.connect(
-            ClientSettings.of(ring.address(ReportedCell.MEMBER))
-                .with(Coordination.SERVER_DRIVEN)
-                .with(new Timeouts(timeout, timeout, timeout)));
+    for (int member = 0; member <= MEMBER; member++)
+      clients.add(
+          GrammeClient.connect(
+              ClientSettings.of(ring.address(member))
+                  .with(Coordination.SERVER_DRIVEN)
+                  .with(new Timeouts(timeout, timeout, timeout))));
   }
 
   @AfterEach
   void stop() throws Exception {
     threads.shutdownNow();
-    client.close();
+    clients.forEach(GrammeClient::close);
     ring.stop();
   }
 
@@ -84,28 +89,29 @@ class ReportedSuccessTest {
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
   List<DynamicTest> failsWarnsOrReportsTheTruth() throws Exception {
     for (State state : State.values()) create(state);
-    write(State.HEALTHY, State.EMPTY_BUCKET, State.SECOND_RUN, State.CUT_OFF);
+    write(State.HEALTHY, State.EMPTY_BUCKET, State.SECOND_RUN, State.THREE_AT_ONCE, State.CUT_OFF);
     // The commands share a process with the nodes. All at once can delay the heartbeats so much
     // that the member counts as cut off.
-    for (Row<?> row : ROWS) checks.add(run(row, State.HEALTHY));
+    for (Row<?> row : ROWS) checks.add(run(row, State.HEALTHY, MEMBER));
+    for (Row<?> row : ROWS) runAtAllMembers(row);
     run(State.EMPTY_BUCKET, State.SECOND_RUN);
 
-    ring.separate(ReportedCell.MEMBER, 0, 1);
+    ring.separate(MEMBER, 0, 1);
     write(
         State.CUT_OFF_AFTER_MISSED_WRITES_WITH_R_1,
         State.MISSED_WRITES,
         State.MISSED_WRITES_WITH_R_1);
     run(State.CUT_OFF, State.CUT_OFF_AFTER_MISSED_WRITES_WITH_R_1);
 
-    ring.separate(ReportedCell.MEMBER, 0);
+    ring.separate(MEMBER, 0);
     // The first of these also meets the moment before the properties and users arrive.
     run(State.MISSED_WRITES);
     run(State.MISSED_WRITES_WITH_R_1);
 
-    ring.separate(ReportedCell.MEMBER);
+    ring.separate(MEMBER);
     ring.awaitSettled();
     for (String catalog : List.of("/admin/bucket-types", "/admin/users"))
-      LocalRing.until(() -> ring.read(catalog).equals(ring.read(ReportedCell.MEMBER, catalog)));
+      LocalRing.until(() -> ring.read(catalog).equals(ring.read(MEMBER, catalog)));
     return checks;
   }
 
@@ -148,14 +154,25 @@ class ReportedSuccessTest {
   /** The commands run together, because some wait long before they fail. */
   private void run(State... states) throws Exception {
     List<Callable<DynamicTest>> cells = new ArrayList<>();
-    for (State state : states) for (Row<?> row : ROWS) cells.add(() -> run(row, state));
+    for (State state : states) for (Row<?> row : ROWS) cells.add(() -> run(row, state, MEMBER));
+    runTogether(cells);
+  }
+
+  private void runAtAllMembers(Row<?> row) throws Exception {
+    runTogether(
+        IntStream.rangeClosed(0, MEMBER)
+            .<Callable<DynamicTest>>mapToObj(member -> () -> run(row, State.THREE_AT_ONCE, member))
+            .toList());
+  }
+
+  private void runTogether(List<Callable<DynamicTest>> cells) throws Exception {
     for (Future<DynamicTest> check : threads.invokeAll(cells)) checks.add(check.get());
   }
 
-  private DynamicTest run(Row<?> row, State state) throws Exception {
+  private DynamicTest run(Row<?> row, State state, int member) throws Exception {
     String name = row.name() + ": " + state;
-    if (state == State.SECOND_RUN) attempt(row, state);
-    ThrowingRunnable check = attempt(row, state);
+    if (state == State.SECOND_RUN) attempt(row, state, member);
+    ThrowingRunnable check = attempt(row, state, member);
     // The member may still build indexes.
     return DynamicTest.dynamicTest(
         name,
@@ -168,9 +185,9 @@ class ReportedSuccessTest {
                 .untilAsserted(check));
   }
 
-  private ThrowingRunnable attempt(Row<?> row, State state) throws Exception {
+  private ThrowingRunnable attempt(Row<?> row, State state, int member) throws Exception {
     try {
-      return row.runIn(cell(row, state));
+      return row.runIn(cell(row, state, member));
     } catch (ReportedCell.NoSuccessException | GrammeException noPromise) {
       return () ->
           assertThat(state != State.HEALTHY || ALWAYS_WARNING.contains(row.name()))
@@ -180,7 +197,15 @@ class ReportedSuccessTest {
   }
 
   private ReportedCell cell(Row<?> row, State state) {
+    return cell(row, state, MEMBER);
+  }
+
+  private ReportedCell cell(Row<?> row, State state, int member) {
     return new ReportedCell(
-        ring, client, folder, "row" + ROWS.indexOf(row) + "-state" + state.ordinal());
+        ring,
+        clients.get(member),
+        folder,
+        "row" + ROWS.indexOf(row) + "-state" + state.ordinal(),
+        member);
   }
 }

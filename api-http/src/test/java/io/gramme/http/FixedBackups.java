@@ -5,6 +5,7 @@ import io.gramme.documents.CoverageReport;
 import io.gramme.documents.overview.CurrentImport;
 import io.gramme.service.AdminResult;
 import io.gramme.service.backup.Backups;
+import io.gramme.service.backup.BatchTerms;
 import io.gramme.service.backup.RecordBatch;
 import java.time.Instant;
 import java.util.List;
@@ -53,7 +54,7 @@ final class FixedBackups implements Backups {
   }
 
   @Override
-  public CompletionStage<AdminResult> take(RecordBatch batch) {
+  public CompletionStage<AdminResult> take(RecordBatch batch, BatchTerms terms) {
     return CompletableFuture.completedStage(
         echo(batch.items().size() + " records, " + lastImport.get()));
   }

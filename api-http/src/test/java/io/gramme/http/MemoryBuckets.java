@@ -2,11 +2,13 @@ package io.gramme.http;
 
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.model.Bucket;
+import io.gramme.core.model.RequestFailure;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.data.MarkedFeature;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -158,5 +160,10 @@ final class MemoryBuckets implements Buckets {
   public CompletionStage<Changed> reset(Bucket bucket) {
     changes.remove(bucket);
     return CompletableFuture.completedFuture(Changed.DONE);
+  }
+
+  @Override
+  public Set<RequestFailure> failuresOf(BucketProperties properties) {
+    return Set.of();
   }
 }

@@ -9,6 +9,7 @@ import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.service.backup.Backups;
+import io.gramme.service.backup.BatchTerms;
 import io.gramme.service.backup.RecordBatch;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -87,7 +88,7 @@ public final class BackupResource {
 
   /**
    * {@code POST /internal/records?done=3&total=64}: a {@link RecordBatch}, and how many partitions
-   * of the backup are complete.
+   * of the backup are complete. {@code until} and {@code sync} are its {@link BatchTerms}.
    */
   public DeferredResponse records(Request request) {
     // HTML forms of other sites cannot send this type.
@@ -99,7 +100,7 @@ public final class BackupResource {
       OptionalInt total = number(request, "total");
       if (done.isPresent() && total.isPresent())
         backups.reportImport(done.getAsInt(), total.getAsInt());
-      return OperatorRequests.answered(backups.take(batch));
+      return OperatorRequests.answered(backups.take(batch, terms(request)));
     } catch (MalformedBytesException malformed) {
       return DeferredResponse.now(Response.text(400, malformed.getMessage() + "\n"));
     }
@@ -109,5 +110,16 @@ public final class BackupResource {
     return request.query().first(name).filter(text -> text.matches("[0-9]{1,6}")).stream()
         .mapToInt(Integer::parseInt)
         .findFirst();
+  }
+
+  private static BatchTerms terms(Request request) {
+    return new BatchTerms(
+        request
+            .query()
+            .first("until")
+            .filter(text -> text.matches("[0-9]{1,18}"))
+            .map(Long::parseLong)
+            .orElse(BatchTerms.NONE.untilMillis()),
+        request.query().first("sync").equals(Optional.of("true")));
   }
 }

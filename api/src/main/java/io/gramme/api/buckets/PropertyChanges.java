@@ -21,6 +21,7 @@ import io.gramme.core.index.IndexName;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.Excerpt;
+import io.gramme.core.model.RequestFailure;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.data.MarkedFeature;
 import io.gramme.service.ring.ExtraReplicas;
@@ -35,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -295,7 +297,26 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
                 + " is removed, and its queries no longer find values by their field");
     if (isNew || after.replicas() != before.replicas())
       new ExtraReplicas(buckets.ringReplicas()).ofProperty(after.replicas()).ifPresent(losses::add);
+    unreachableQuorums(after).ifPresent(losses::add);
     return losses;
+  }
+
+  private Optional<String> unreachableQuorums(BucketProperties after) {
+    Set<RequestFailure> failures = buckets.failuresOf(after);
+    if (failures.isEmpty()) return Optional.empty();
+    Map<String, Object> quorums = after.asMap();
+    quorums.keySet().retainAll(BucketProperties.QUORUMS);
+    quorums.entrySet().removeAll(BucketProperties.DEFAULT_TYPE.asMap().entrySet());
+    return Optional.of(
+        "%s fail, because a ring of %d %s cannot reach the quorums %s; lower them, or add members"
+            .formatted(
+                failures.stream()
+                    .map(it -> it == RequestFailure.WRITES ? "writes" : "reads")
+                    .distinct()
+                    .collect(Collectors.joining(" and ")),
+                buckets.members(),
+                buckets.members() == 1 ? "member" : "members",
+                quorums));
   }
 
   private List<String> warnings(

@@ -179,6 +179,7 @@ final class PropertyRestore {
             if (changed.contains(Scope.ofType(bucket.type()))) change(bucket, changed);
           });
     configuredBuckets().forEach(bucket -> change(bucket, changed));
+    for (Bucket bucket : configuredBuckets()) ring.keepOwn(Scope.of(bucket), inBackup(bucket));
     return new Result(created, changed.size(), sentences());
   }
 
@@ -214,7 +215,10 @@ final class PropertyRestore {
   }
 
   private Side inBackup(Bucket bucket) {
-    return new Side(backup.of(bucket).orElseThrow(), backup.ofType(bucket.type()).orElseThrow());
+    return new Side(
+        backup.of(bucket).orElseThrow(),
+        backup.ofType(bucket.type()).orElseThrow(),
+        backup.ownProperties(Scope.of(bucket)).keySet());
   }
 
   /** The conflicts of a bucket, or those of its type that the bucket inherits. */

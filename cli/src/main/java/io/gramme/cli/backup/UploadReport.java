@@ -77,6 +77,7 @@ record UploadReport(
     if (coverage.isComplete()) lines.addAll(coverage.sentences());
     lines.add("Keys in the backups: " + counted(inBackups));
     lines.add("Keys sent: " + counted(sent.keys()));
+    if (inBackups.expired() > 0) lines.add(KeyCounts.sentenceOfExpired(inBackups.expired()));
     lines.add("Missing partitions: " + missingPartitions().size() + " of " + coverage.partitions());
     return lines;
   }
@@ -124,7 +125,7 @@ record UploadReport(
     ObjectNode tree = NodeSession.document().put("complete", problems().isEmpty());
     tree.put("keys", inBackups.keys()).put("deleted_keys", inBackups.deleted());
     tree.put("keys_sent", sent.keys().keys()).put("deleted_keys_sent", sent.keys().deleted());
-    tree.put("hidden_keys", sent.hidden().keys());
+    tree.put("hidden_keys", sent.hidden().keys()).put("expired_keys", inBackups.expired());
     tree.put("partitions", coverage.partitions());
     coverage.membersWithoutBackup().stream()
         .map(NodeId::value)

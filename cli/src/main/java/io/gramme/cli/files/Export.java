@@ -76,7 +76,8 @@ final class Export {
   }
 
   private void addBucket(Bucket bucket, KeyCount total) {
-    Map<String, Object> properties = source.ownProperties(bucket);
+    Map<String, Object> properties =
+        format instanceof ExportFormat.Lines ? source.ownProperties(bucket) : Map.of();
     if (!properties.isEmpty()) add(format.of(Scope.of(bucket), properties));
     long before = keys + leftOut;
     addKeys(bucket, Optional.empty(), total);

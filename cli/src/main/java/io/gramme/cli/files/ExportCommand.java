@@ -19,6 +19,7 @@ import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.Program;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.core.model.Bucket;
+import io.gramme.service.backup.files.KeyCounts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -95,7 +96,7 @@ final class ExportCommand {
             e.exit(), e.getMessage() + System.lineSeparator() + target.advice());
       }
       format.warnings().forEach(it -> console.errorLine("Warning: " + it));
-      report(result);
+      report(result, source.expiredKeys());
       return result.leftOut() == 0
           ? NodeResponse.printed()
           : NodeResponse.printed(NodeResponse.Exit.REFUSED);
@@ -111,7 +112,7 @@ final class ExportCommand {
   }
 
   /** Without a file, the standard output has only the lines. */
-  private void report(Export.Result result) {
+  private void report(Export.Result result, long expired) {
     long keys = result.keys();
     String sentence = "Exported %d %s".formatted(keys, keys == 1 ? "key" : "keys");
     if (path.isEmpty()) console.errorLine(sentence + ".");
@@ -119,8 +120,10 @@ final class ExportCommand {
       console.document(
           NodeSession.document("file", path.get().toString())
               .put("keys", keys)
-              .put("left_out", result.leftOut()));
+              .put("left_out", result.leftOut())
+              .put("expired", expired));
     else console.line(sentence + " to " + path.get() + ".");
+    if (expired > 0) console.errorLine(KeyCounts.sentenceOfExpired(expired));
     if (result.leftOut() > 0)
       console.errorLine(
           "Incomplete: %d of %d keys are left out. An export without --format contains every key."

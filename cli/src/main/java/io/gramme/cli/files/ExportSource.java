@@ -9,9 +9,11 @@ import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
 
@@ -51,10 +53,20 @@ interface ExportSource extends AutoCloseable {
   @Override
   void close();
 
-  /** The properties in which a bucket differs from its type. */
+  /** The names of the properties that a bucket sets itself, as far as they are known. */
+  Set<String> ownNames(Bucket bucket);
+
+  /** The number of keys that {@link #forEach} has left out as expired; none in a running ring. */
+  default long expiredKeys() {
+    return 0;
+  }
+
+  /** The properties that a bucket does not inherit from its type. */
   default Map<String, Object> ownProperties(Bucket bucket) {
+    Map<String, Object> inherited = new HashMap<>(types().get(bucket.type()));
+    inherited.keySet().removeAll(ownNames(bucket));
     Map<String, Object> properties = properties(bucket);
-    properties.entrySet().removeAll(types().get(bucket.type()).entrySet());
+    properties.entrySet().removeAll(inherited.entrySet());
     return properties;
   }
 

@@ -12,6 +12,7 @@ import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.causality.Reconciliation;
+import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Excerpt;
@@ -30,6 +31,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -52,6 +54,7 @@ final class ExportedBackups implements ExportSource {
   private final long nowMillis = System.currentTimeMillis();
   private final SortedMap<String, Map<String, Object>> types = new TreeMap<>();
   private final SortedSet<Bucket> buckets = new TreeSet<>(Bucket.ORDER);
+  private long expiredKeys;
 
   private ExportedBackups(BackupSet backups, Selection selection, Console console) {
     this.backups = backups;
@@ -156,6 +159,16 @@ final class ExportedBackups implements ExportSource {
     return exported(catalog.of(bucket).orElseThrow());
   }
 
+  @Override
+  public Set<String> ownNames(Bucket bucket) {
+    return catalog.ownProperties(Scope.of(bucket)).keySet();
+  }
+
+  @Override
+  public long expiredKeys() {
+    return expiredKeys;
+  }
+
   /** The detour through the text gives numbers the form that a client reads. */
   private static Map<String, Object> exported(BucketProperties properties) {
     String text = JsonObjects.MAPPER.valueToTree(properties.asMap()).toString();
@@ -172,8 +185,10 @@ final class ExportedBackups implements ExportSource {
           bucket,
           after,
           (key, siblings) -> {
-            Content content = Content.of(rule.resolve(siblings).asOf(nowMillis));
+            Siblings stored = rule.resolve(siblings);
+            Content content = Content.of(stored.asOf(nowMillis));
             if (!content.equals(Content.ABSENT)) action.accept(key, content);
+            else if (!stored.isDeleted()) expiredKeys++;
           });
     } catch (StorageFailedException | StoreDamagedException e) {
       throw refused("The backups cannot be read: " + e.getMessage());

@@ -1,6 +1,8 @@
 package io.gramme.cli.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Suppliers;
+import com.google.common.collect.ImmutableSet;
 import io.gramme.cli.records.Content;
 import io.gramme.cli.records.RingProperties;
 import io.gramme.cli.records.RingRecords;
@@ -17,6 +19,7 @@ import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import io.gramme.documents.Documents;
 import io.gramme.documents.RingStatus;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +30,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -44,6 +48,8 @@ final class ExportedRing implements ExportSource {
   private final SortedMap<String, Map<String, Object>> types = new TreeMap<>();
   private final SortedSet<Bucket> buckets = new TreeSet<>(Bucket.ORDER);
 
+  private final Supplier<Map<Bucket, Set<String>>> ownNames = Suppliers.memoize(this::readOwnNames);
+
   /** Reads the types, and lists their buckets. */
   ExportedRing(NodeSession session, Selection selection) {
     this.session = session;
@@ -54,11 +60,11 @@ final class ExportedRing implements ExportSource {
       if (!hasNamedBuckets) records.forEachBucket(type, buckets::add);
       for (String name : selection.buckets()) buckets.add(new Bucket(type, Blob.utf8(name)));
     }
-    if (!hasNamedBuckets) addBucketsWithProperties();
+    // A list has only buckets with keys, but an empty one can have an index or an expiry.
+    if (!hasNamedBuckets) buckets.addAll(ownNames.get().keySet());
   }
 
-  /** A list has only buckets with keys, but an empty one can have an index or an expiry. */
-  private void addBucketsWithProperties() {
+  private Map<Bucket, Set<String>> readOwnNames() {
     NodeResponse response;
     try {
       response = session.get("/admin/bucket-types");
@@ -70,16 +76,27 @@ final class ExportedRing implements ExportSource {
       session
           .console()
           .errorLine(
-              "Warning: the export lacks the properties of buckets without keys, because the node does not list them: "
+              "Warning: the export lacks "
+                  + (hasNamedBuckets ? "" : "the properties of buckets without keys, and ")
+                  + "own properties of a bucket that equal those of its type, because the node does not list them: "
                   + (response.isDone()
                       ? "it has an earlier version"
                       : String.join("; ", response.reasons())));
+    Map<Bucket, Set<String>> names = new HashMap<>();
     for (JsonNode type : all) {
       String name = type.path("name").asText();
       if (!types.containsKey(name)) continue;
       for (JsonNode bucket : type.path("buckets"))
-        buckets.add(new Bucket(name, PercentCode.decode(bucket.path("encoded_name").asText())));
+        names.put(
+            new Bucket(name, PercentCode.decode(bucket.path("encoded_name").asText())),
+            ImmutableSet.copyOf(bucket.path("props").fieldNames()));
     }
+    return names;
+  }
+
+  @Override
+  public Set<String> ownNames(Bucket bucket) {
+    return ownNames.get().getOrDefault(bucket, Set.of());
   }
 
   private List<String> allTypes() {

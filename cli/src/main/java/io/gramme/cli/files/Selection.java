@@ -7,6 +7,8 @@ import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.core.model.Blob;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The types and buckets to which a command applies.
@@ -21,6 +23,17 @@ public record Selection(List<String> types, List<String> buckets) {
         && (buckets.isEmpty()
             || scope.isType()
             || buckets.stream().map(Blob::utf8).anyMatch(scope.bucket()::equals));
+  }
+
+  /** The selection in words, which do not depend on the order of the options. */
+  public String text() {
+    return named("bucket", buckets) + " of " + named("type", types);
+  }
+
+  private static String named(String noun, List<String> names) {
+    Set<String> sorted = new TreeSet<>(names);
+    if (sorted.isEmpty()) return "all " + noun + "s";
+    return "the " + noun + (sorted.size() == 1 ? " " : "s ") + String.join(", ", sorted);
   }
 
   /** The selected items of an export. A line that cannot be read is among them. */

@@ -4,6 +4,7 @@ import io.gramme.cli.records.Content;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.core.model.Key;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** One part of a {@link Source}. */
@@ -16,8 +17,14 @@ public sealed interface Item {
    * Properties of a type or bucket. They precede its keys.
    *
    * @param values all or some properties, as JSON values
+   * @param own the names of those that a bucket does not inherit in the source
    */
-  record Properties(String origin, Scope scope, Map<String, Object> values) implements Item {}
+  record Properties(String origin, Scope scope, Map<String, Object> values, Set<String> own)
+      implements Item {
+    public Properties(String origin, Scope scope, Map<String, Object> values) {
+      this(origin, scope, values, values.keySet());
+    }
+  }
 
   /**
    * A key.

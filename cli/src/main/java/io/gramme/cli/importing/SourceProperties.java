@@ -71,6 +71,7 @@ final class SourceProperties {
     Set<String> kept = conflicts.stream().map(Conflict::property).collect(Collectors.toSet());
     if (existing.isEmpty()) ring.create(scope, comparison.creation(kept));
     else if (!comparison.change(kept).isEmpty()) ring.change(scope, comparison.change(kept));
+    if (!scope.isType()) ring.keepOwn(scope, comparison.backup());
     for (IneffectiveProperty each : IneffectiveProperty.among(item.values(), wanted))
       notes.accept(RingProperties.nameOf(scope) + ": " + each.sentence() + ".");
   }
@@ -123,7 +124,8 @@ final class SourceProperties {
     BucketProperties type =
         ring.read(Scope.ofType(scope.type()))
             .orElseThrow(() -> stopped("has a type that neither the source nor this ring defines"));
-    return new PropertyComparison(new Side(wanted, type), new Side(existing.orElse(type), type));
+    return new PropertyComparison(
+        new Side(wanted, type, item.own()), new Side(existing.orElse(type), type));
   }
 
   private String difference(String name) {

@@ -18,6 +18,7 @@ import io.gramme.service.backup.RecordBatch;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -49,6 +50,7 @@ final class BucketRound {
   private boolean isFeedComplete;
   private boolean hasBacklog;
   private boolean isRead;
+  private Optional<String> rejection = Optional.empty();
   private volatile boolean hasFailed;
 
   BucketRound(Link link, Bucket bucket, Place place) {
@@ -61,6 +63,18 @@ final class BucketRound {
 
   /** Reads at least one page, also without room, because the source then checks the cursor. */
   void readFeed(NameBudget budget) {
+    try {
+      readPages(budget);
+    } catch (SourceFeed.RejectedCursorException e) {
+      rejection = Optional.of(e.getMessage());
+      changed.clear();
+      after = before;
+      isRead = false;
+      hasBacklog = false;
+    }
+  }
+
+  private void readPages(NameBudget budget) throws SourceFeed.RejectedCursorException {
     long endNanos = System.nanoTime() + LONGEST_COLLECTION.toNanos();
     SourceFeed.Page page;
     do {
@@ -117,17 +131,29 @@ final class BucketRound {
     if (hasFailed) return List.of();
     Runnable afterReads =
         () -> {
-          feed.after(after.cursor(), 1);
+          requireCursor();
           checkTarget.run();
         };
     try {
+      BucketProperties properties = propertiesAtTarget();
+      if (properties.isConsistent()) link.folder().lateWrites().requireNone();
       return run.copy(
           SourceReads.entries(link.source().records(), part.keys(), afterReads),
-          propertiesAtTarget(),
+          properties,
           part.existing());
     } catch (StoppedException e) {
       hasFailed = true;
       throw e;
+    }
+  }
+
+  /** The next round decides what a rejection means. */
+  private void requireCursor() {
+    try {
+      feed.after(after.cursor(), 1);
+    } catch (SourceFeed.RejectedCursorException e) {
+      throw new StoppedException(
+          Exit.REFUSED, "The source has rejected a cursor: " + e.getMessage());
     }
   }
 
@@ -154,12 +180,18 @@ final class BucketRound {
     return isRead;
   }
 
+  /** Why the source cannot continue the feed. */
+  Optional<String> rejection() {
+    return rejection;
+  }
+
   boolean hasFailed() {
     return hasFailed;
   }
 
-  /** Whether the target has everything from before this round. */
+  /** Whether the target has everything from before this round, or the bucket is a conflict. */
   boolean isComplete() {
+    if (rejection.isPresent()) return true;
     return !hasFailed && isFeedComplete && after.lists() == Unlisted.NONE;
   }
 

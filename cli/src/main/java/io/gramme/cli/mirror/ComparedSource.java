@@ -19,6 +19,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The selected keys of the source, for the comparison of an import. */
@@ -67,7 +68,7 @@ final class ComparedSource implements LiveSource {
 
   @Override
   public List<String> differentProperties() {
-    SchemaComparison comparison = source.comparedWith(target);
+    SchemaComparison comparison = source.comparedWith(target, Set.of());
     return Stream.concat(
             comparison.objections().stream().map(SchemaComparison.Objection::sentence),
             comparison.changes().stream().map(change -> "the mirror would " + change.text()))

@@ -27,9 +27,13 @@ final class Conflicts {
   /** The mirror retries so many keys. It counts further ones until a resynchronization. */
   static final int MAX_KEYS = 1_000;
 
+  static final String FILLED =
+      "has keys at the target before its first copy. If this mirror has written them, run it with --once --resync. Otherwise empty the bucket there, or leave it out with --type and --bucket";
+
   private final Map<Key, Outcome> keys = new LinkedHashMap<>();
   private final Console console;
   private Map<Scope, String> scopes = Map.of();
+  private Map<Scope, String> feeds = Map.of();
   private long unnamed;
 
   Conflicts(Console console) {
@@ -63,12 +67,22 @@ final class Conflicts {
 
   /** Replaces the conflicts of types and buckets, and prints the new ones. */
   void replace(Map<Scope, String> reasons) {
+    printNew(reasons, scopes);
+    scopes = reasons;
+  }
+
+  /** The same for the buckets whose feeds reject their cursors, which each round finds. */
+  void replaceOfFeeds(Map<Scope, String> reasons) {
+    printNew(reasons, feeds);
+    feeds = reasons;
+  }
+
+  private void printNew(Map<Scope, String> reasons, Map<Scope, String> before) {
     reasons.forEach(
         (scope, reason) -> {
-          if (!reason.equals(scopes.get(scope)))
+          if (!reason.equals(before.get(scope)))
             print(RingProperties.nameOf(scope) + ": " + reason);
         });
-    scopes = reasons;
   }
 
   private void print(String line) {
@@ -80,7 +94,7 @@ final class Conflicts {
   }
 
   long count() {
-    return keys.size() + scopes.size() + unnamed;
+    return keys.size() + scopes.size() + feeds.size() + unnamed;
   }
 
   long unnamed() {
@@ -90,7 +104,8 @@ final class Conflicts {
   /** One line of JSON for each conflict, in the form of an import. */
   String lines() {
     return Stream.concat(
-            scopes.entrySet().stream().map(each -> document(each.getKey(), each.getValue())),
+            Stream.concat(scopes.entrySet().stream(), feeds.entrySet().stream())
+                .map(each -> document(each.getKey(), each.getValue())),
             keys.values().stream().map(Outcome::document))
         .map(line -> line + "\n")
         .collect(Collectors.joining());

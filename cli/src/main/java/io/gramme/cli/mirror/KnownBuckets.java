@@ -1,8 +1,5 @@
 package io.gramme.cli.mirror;
 
-import com.google.common.collect.Sets;
-import io.gramme.core.model.Bucket;
-import java.util.Set;
 
 /**
  * The time up to which a mirror knows every bucket with keys. No feed names a new bucket, so the
@@ -13,7 +10,6 @@ final class KnownBuckets {
   /** A ring with many types and partitions lists its buckets for at most this part of the time. */
   private static final int LISTING_PART = 3;
 
-  private Set<Bucket> conflicting = Set.of();
   private long untilMillis;
   private long nextListNanos = System.nanoTime();
 
@@ -37,15 +33,7 @@ final class KnownBuckets {
   }
 
   /** A round has begun each bucket of its survey, or has counted a conflict for it. */
-  void follow(Survey survey, Set<Bucket> copied, long startMillis) {
-    conflicting = Sets.difference(survey.filled(), copied).immutableCopy();
+  void advance(long startMillis) {
     untilMillis = startMillis;
-  }
-
-  /** Advances the time, unless the list has a new bucket. Returns whether it has advanced. */
-  boolean confirm(Survey list, Set<Bucket> copied, long startMillis) {
-    if (!Sets.union(copied, conflicting).containsAll(list.filled())) return false;
-    untilMillis = startMillis;
-    return true;
   }
 }

@@ -3,13 +3,10 @@ package io.gramme.cli.mirror;
 import io.gramme.cli.files.Selection;
 import io.gramme.cli.importing.FollowingCopy;
 import io.gramme.cli.records.RecordSender;
-import io.gramme.cli.records.RingProperties;
 import io.gramme.cli.records.RingRetries;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.terminal.Console;
-import io.gramme.cluster.buckets.BucketCatalog.Scope;
-import io.gramme.core.model.Bucket;
 
 /**
  * What all rounds of a mirror share. Each method throws {@link StoppedException} if a request
@@ -35,6 +32,7 @@ record Link(Site source, Site target, Selection selection, MirrorFolder folder, 
 
   /** The writes of the latest run. */
   FollowingCopy run(RecordSender sender, MirrorKeys read) {
+    sender.guardBy(folder.lateWrites().guard(read::nowMillis));
     return new FollowingCopy(target.records(), sender, read.page(), folder.writer());
   }
 
@@ -45,6 +43,7 @@ record Link(Site source, Site target, Selection selection, MirrorFolder folder, 
         folder.progress().folder(),
         folder.writer().run(),
         source.name(),
+        selection.text(),
         folder.conflicts().count(),
         completeMillis);
   }
@@ -78,13 +77,5 @@ record Link(Site source, Site target, Selection selection, MirrorFolder folder, 
       throw CannotContinueException.needsResync(
           "The target lacks the last rounds of this mirror. It was restored from a backup.");
     return record;
-  }
-
-  /** The end of a mirror that finds keys which it has not written. */
-  static CannotContinueException filledBucket(Bucket bucket) {
-    return new CannotContinueException(
-        ("The %s has keys at the target before its first copy. Empty it there, or leave it out with"
-                + " --type and --bucket. If this mirror has written them, add --once --resync.")
-            .formatted(RingProperties.nameOf(Scope.of(bucket))));
   }
 }

@@ -1,9 +1,12 @@
 package io.gramme.cli.mirror;
 
 import io.gramme.cli.importing.Counts;
+import io.gramme.cli.records.RingProperties;
 import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.terminal.Console;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.service.overview.findings.Names;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,8 +53,10 @@ final class Mirror {
    */
   void run(boolean isOnce, boolean resynchronizes) {
     register(new Registration(link, resynchronizes));
+    warnOfUnselected();
     while (true) {
       long startNanos = System.nanoTime();
+      if (isOnce) plan = new Round.Plan(true, true, plan.maxNames());
       Round.Result result = round();
       if (isOnce && result.isComplete()) return;
       if (result.obstacle().isEmpty() || result.hasBacklog()) progressNanos = System.nanoTime();
@@ -59,6 +64,21 @@ final class Mirror {
       show(result);
       pause(ROUND_INTERVAL.minusNanos(System.nanoTime() - startNanos));
     }
+  }
+
+  private void warnOfUnselected() {
+    List<String> names =
+        link.folder().progress().places().keySet().stream()
+            .map(Scope::of)
+            .filter(it -> !link.selection().contains(it))
+            .map(RingProperties::nameOf)
+            .sorted()
+            .toList();
+    if (!names.isEmpty())
+      console.errorLine(
+          "Warning: --type and --bucket leave out what this mirror has copied before: "
+              + Names.first(names)
+              + ".");
   }
 
   private void register(Registration registration) {
@@ -78,7 +98,7 @@ final class Mirror {
   }
 
   private Round.Result round() {
-    if (plan.surveys()) surveyNanos = System.nanoTime();
+    if (plan.isFull()) surveyNanos = System.nanoTime();
     Round.Result result;
     boolean hasFailed = false;
     try {
@@ -87,6 +107,7 @@ final class Mirror {
       hasFailed = true;
       result = new Round.Result(false, true, false, false, Optional.of(e));
     }
+    link.folder().lateWrites().endRound();
     boolean moves = hasFailed || link.source().isSilent();
     if (moves) moveOn();
     plan = planAfter(result, moves);
@@ -117,7 +138,9 @@ final class Mirror {
   }
 
   private void requirePatience(StoppedException obstacle) {
-    if (System.nanoTime() - progressNanos > PATIENCE.toNanos()) throw obstacle;
+    Duration patience =
+        link.folder().lateWrites().hasWaited() ? PATIENCE.plus(LateWrites.WAIT) : PATIENCE;
+    if (System.nanoTime() - progressNanos > patience.toNanos()) throw obstacle;
   }
 
   private void show(Round.Result result) {

@@ -1,6 +1,7 @@
 package io.gramme.cli.mirror;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Throwables;
 import io.gramme.cli.files.Selection;
 import io.gramme.cli.importing.Counts;
 import io.gramme.cli.importing.Import;
@@ -19,6 +20,7 @@ import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.Program;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Excerpt;
+import io.gramme.core.model.PrintableText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -106,12 +108,18 @@ public final class MirrorCommand {
       throw unwritable(state, e);
     } catch (UncheckedIOException e) {
       throw unwritable(state, e.getCause());
+    } catch (StoppedException | IllegalArgumentException e) {
+      throw e;
+    } catch (RuntimeException | VirtualMachineError | LinkageError e) {
+      // Java would return 1, after which a service manager does not start the mirror again.
+      throw new StoppedException(
+          Exit.UNREACHABLE, "The mirror has failed: " + Throwables.getStackTraceAsString(e));
     }
   }
 
   private static StoppedException unwritable(Path state, IOException cause) {
     return new StoppedException(
-        Exit.REFUSED, "The folder " + state + " cannot be read or written: " + cause);
+        Exit.UNREACHABLE, "The folder " + state + " cannot be read or written: " + cause);
   }
 
   private static void check(ParsedArguments parsed) {
@@ -184,7 +192,12 @@ public final class MirrorCommand {
       link.console().document(tree);
     } else link.console().line(counts.text() + ".");
     if (error.isPresent() || !parsed.has(Program.JSON))
-      link.console().errorLine(error.orElse("The target has everything from before the start."));
+      link.console()
+          .errorLine(
+              error.orElse(
+                  "The target has everything from before the start, for "
+                      + PrintableText.of(link.selection().text())
+                      + "."));
     return NodeResponse.printed(error.isEmpty() ? Exit.DONE : Exit.REFUSED);
   }
 }

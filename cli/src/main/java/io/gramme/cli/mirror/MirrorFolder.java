@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The state directory of a mirror: that of an import, with the progress, the conflicts and the
@@ -44,6 +45,7 @@ final class MirrorFolder implements AutoCloseable {
   private final DurableFile progressFile;
   private final DurableFile rejectedFile;
   private final Conflicts conflicts;
+  private final LateWrites lateWrites;
   private Progress progress = Progress.start();
   private String rejected = "";
 
@@ -52,6 +54,7 @@ final class MirrorFolder implements AutoCloseable {
     this.progressFile = new DurableFile(state.path().resolve("progress.json"));
     this.rejectedFile = new DurableFile(state.path().resolve("rejected.jsonl"));
     this.conflicts = new Conflicts(console);
+    this.lateWrites = new LateWrites(new DurableFile(state.path().resolve("unconfirmed")));
     if (progressFile.exists()) read();
     else store(0, Map.of());
   }
@@ -95,6 +98,10 @@ final class MirrorFolder implements AutoCloseable {
     return conflicts;
   }
 
+  LateWrites lateWrites() {
+    return lateWrites;
+  }
+
   Path rejectedFile() {
     return rejectedFile.path();
   }
@@ -113,9 +120,14 @@ final class MirrorFolder implements AutoCloseable {
     }
   }
 
-  /** Stores the conflicts first: a cursor must not pass a key that neither side names. */
   void store(long round, Map<Bucket, Place> places) {
-    Progress next = new Progress(progress.folder(), round, places, conflicts.unnamed());
+    store(round, places, progress.directories());
+  }
+
+  /** Stores the conflicts first: a cursor must not pass a key that neither side names. */
+  void store(long round, Map<Bucket, Place> places, Set<String> directories) {
+    Progress next =
+        new Progress(progress.folder(), round, places, conflicts.unnamed(), directories);
     String lines = conflicts.lines();
     try {
       if (!lines.equals(rejected) || !rejectedFile.exists()) rejectedFile.replace(lines);

@@ -19,6 +19,7 @@ import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import io.gramme.service.backup.RecordPage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -33,8 +34,9 @@ import java.util.TreeSet;
  *
  * @param ended the ids of the mirrors that have ended
  * @param page any page of the reads, for the clock and the limits of the ring
+ * @param readNanos a time after that page has arrived
  */
-record MirrorKeys(List<MirrorRecord> records, Set<String> ended, RecordPage page) {
+record MirrorKeys(List<MirrorRecord> records, Set<String> ended, RecordPage page, long readNanos) {
 
   static final Bucket BUCKET = Bucket.of("gramme-mirror");
 
@@ -57,7 +59,7 @@ record MirrorKeys(List<MirrorRecord> records, Set<String> ended, RecordPage page
       records.addAll(one.records);
       ended.addAll(one.ended);
     }
-    return new MirrorKeys(records, ended, ring.read(BUCKET, List.of()));
+    return new MirrorKeys(records, ended, ring.read(BUCKET, List.of()), System.nanoTime());
   }
 
   /** Reads the keys of one mirror. */
@@ -69,7 +71,13 @@ record MirrorKeys(List<MirrorRecord> records, Set<String> ended, RecordPage page
     return new MirrorKeys(
         MirrorRecord.of(id, Content.of(both.get(0))).stream().toList(),
         Content.of(both.get(1)).equals(Content.ABSENT) ? Set.of() : Set.of(id),
-        page);
+        page,
+        System.nanoTime());
+  }
+
+  /** The present time of the ring's clock, or a slightly earlier one. */
+  long nowMillis() {
+    return page.nowMillis() + Duration.ofNanos(System.nanoTime() - readNanos).toMillis();
   }
 
   /** The mirrors that have not ended, the most current one first. */

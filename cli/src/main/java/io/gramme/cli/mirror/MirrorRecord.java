@@ -1,6 +1,7 @@
 package io.gramme.cli.mirror;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gramme.cli.files.Selection;
 import io.gramme.cli.records.Content;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
@@ -22,14 +23,16 @@ import java.util.stream.Stream;
  * @param folder the id of the state directory that may continue it
  * @param round the run number of its last round
  * @param source the addresses of the source, for operators
- * @param completeMillis the target has every write before this time of its own clock; 0 during the
- *     first copy
+ * @param selection what it copies, in words; empty after a mirror of version 0.4.0
+ * @param completeMillis the target has every selected write before this time of its own clock; 0
+ *     during the first copy
  */
 record MirrorRecord(
     String writerId,
     String folder,
     long round,
     String source,
+    String selection,
     long conflicts,
     long completeMillis) {
 
@@ -58,6 +61,7 @@ record MirrorRecord(
                     tree.path("folder").asText(),
                     tree.path("round").asLong(),
                     tree.path("source").asText(),
+                    tree.path("selection").asText(),
                     tree.path("conflicts").asLong(),
                     tree.path("complete_millis").asLong()));
   }
@@ -65,10 +69,16 @@ record MirrorRecord(
   Content content() {
     ObjectNode tree =
         NodeSession.document("writer_id", writerId, "folder", folder, "source", source)
+            .put("selection", selection)
             .put("round", round)
             .put("conflicts", conflicts)
             .put("complete_millis", completeMillis);
     return Content.of(new Value("application/json", List.of(), Blob.utf8(tree.toString())));
+  }
+
+  /** The time of a complete copy says nothing about another selection. */
+  long completeMillisOf(Selection now) {
+    return selection.isEmpty() || selection.equals(now.text()) ? completeMillis : 0;
   }
 
   /** The writer of its last round. */

@@ -8,7 +8,9 @@ import io.gramme.core.codec.PercentCode;
 import io.gramme.core.model.Bucket;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /**
  * How far a mirror has come. The target has every change before each cursor, and every key before
@@ -17,8 +19,14 @@ import java.util.UUID;
  * @param folder the random id of the state directory
  * @param round the run number that the target has stored last; 0 before the first
  * @param unnamedConflicts the conflicts for which {@link Conflicts} has no room
+ * @param directories the data directories of the target that store the copy
  */
-record Progress(String folder, long round, Map<Bucket, Place> places, long unnamedConflicts) {
+record Progress(
+    String folder,
+    long round,
+    Map<Bucket, Place> places,
+    long unnamedConflicts,
+    Set<String> directories) {
 
   private static final int FORMAT = 1;
 
@@ -42,6 +50,11 @@ record Progress(String folder, long round, Map<Bucket, Place> places, long unnam
       return new Place(next, lists, continuation);
     }
 
+    /** The place from which the mirror compares all keys again. */
+    Place unlisted() {
+      return new Place(cursor, Unlisted.BOTH, "");
+    }
+
     /** The place after a page of the first list, whose continuation is empty at the end. */
     Place afterPage(String next) {
       if (!next.isEmpty()) return new Place(cursor, lists, next);
@@ -55,7 +68,7 @@ record Progress(String folder, long round, Map<Bucket, Place> places, long unnam
 
   /** The progress of a new folder. */
   static Progress start() {
-    return new Progress(UUID.randomUUID().toString(), 0, Map.of(), 0);
+    return new Progress(UUID.randomUUID().toString(), 0, Map.of(), 0, Set.of());
   }
 
   /**
@@ -78,7 +91,8 @@ record Progress(String folder, long round, Map<Bucket, Place> places, long unnam
         tree.required("folder").asText(),
         tree.required("round").asLong(),
         places,
-        tree.required("unnamed_conflicts").asLong());
+        tree.required("unnamed_conflicts").asLong(),
+        tree.path("directories").valueStream().map(JsonNode::asText).collect(Collectors.toSet()));
   }
 
   static Bucket bucketIn(JsonNode tree) {
@@ -99,6 +113,7 @@ record Progress(String folder, long round, Map<Bucket, Place> places, long unnam
                 .put("cursor", place.cursor())
                 .put("lists", place.lists().name())
                 .put("continuation", place.continuation()));
+    directories.forEach(tree.putArray("directories")::add);
     return tree;
   }
 

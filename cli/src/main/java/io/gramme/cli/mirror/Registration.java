@@ -12,7 +12,6 @@ import io.gramme.cli.setup.RingSchema;
 import io.gramme.cli.setup.SchemaChange;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.core.causality.ImportWriter;
-import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Excerpt;
 import java.util.HashMap;
@@ -50,7 +49,7 @@ record Registration(Link link, boolean resynchronizes) {
     link.requireNotEnded(mirrors);
     Survey source = Survey.of(link.source(), link.selection());
     source.requireNoMirrorInto(link.source());
-    if (link.folder().progress().isNew()) requireSelected(source);
+    if (link.folder().progress().isNew()) requireTypes(link.selection(), source.schema());
     boolean hasRun = !link.folder().progress().isNew() || !mirrors.records().isEmpty();
     if (resynchronizes && hasRun) resynchronize(source.whole(), mirrors, sender);
     else begin(mirrors, sender);
@@ -63,18 +62,12 @@ record Registration(Link link, boolean resynchronizes) {
         throw new IllegalArgumentException("The source has no bucket type " + type + ".");
   }
 
-  private void requireSelected(Survey source) {
-    requireTypes(link.selection(), source.schema());
-    for (String name : link.selection().buckets())
-      if (source.buckets().stream().noneMatch(it -> it.name().equals(Blob.utf8(name))))
-        link.console()
-            .errorLine("Warning: the source has no keys in a bucket " + new Excerpt(name) + ".");
-  }
-
   private void begin(MirrorKeys mirrors, RecordSender sender) {
     String folder = link.folder().progress().folder();
     requireNone(mirrors.running().stream().filter(it -> !it.folder().equals(folder)));
-    for (Bucket bucket : filledAtTarget()) throw Link.filledBucket(bucket);
+    for (Bucket bucket : filledAtTarget())
+      throw new CannotContinueException(
+          "The " + RingProperties.nameOf(Scope.of(bucket)) + " " + Conflicts.FILLED + ".");
     link.folder().beginRunAfter(link.folder().writer());
     announce(mirrors, sender, 0);
     link.folder().store(link.folder().writer().run(), Map.of());
@@ -91,6 +84,16 @@ record Registration(Link link, boolean resynchronizes) {
     for (Bucket bucket : filledAtTarget())
       if (!source.filled().contains(bucket)) throw wouldEmpty(bucket);
     Map<Bucket, Place> places = new HashMap<>();
+    // Other buckets keep their cursors, but the target may have lost their keys.
+    link.folder()
+        .progress()
+        .places()
+        .forEach(
+            (bucket, place) -> {
+              if (!link.selection().contains(Scope.of(bucket)))
+                places.put(bucket, place.unlisted());
+            });
+    if (link.folder().progress().isNew()) link.folder().lateWrites().beginWait();
     for (Bucket bucket : source.buckets())
       if (source.hasFeed(bucket)) {
         String cursor = new SourceFeed(link.source().session(), bucket).now().cursor();
@@ -102,7 +105,7 @@ record Registration(Link link, boolean resynchronizes) {
     link.folder().beginRunAfter(ahead);
     link.folder().conflicts().clear();
     link.folder().store(link.folder().writer().run(), places);
-    announce(mirrors, sender, earlier.map(MirrorRecord::completeMillis).orElse(0L));
+    announce(mirrors, sender, earlier.map(it -> it.completeMillisOf(link.selection())).orElse(0L));
   }
 
   /** The mirror that this one continues. A new folder takes the place of the running one. */

@@ -1,11 +1,11 @@
 package io.gramme.cli.mirror;
 
+import com.google.common.collect.Sets;
 import io.gramme.cli.importing.Counts;
 import io.gramme.cli.importing.FollowingCopy;
 import io.gramme.cli.importing.Outcome;
 import io.gramme.cli.mirror.Progress.Place;
 import io.gramme.cli.mirror.Progress.Unlisted;
-import io.gramme.cli.records.OrderedWork;
 import io.gramme.cli.records.RecordSender;
 import io.gramme.cli.records.RingProperties;
 import io.gramme.cli.session.NodeResponse.Exit;
@@ -13,15 +13,19 @@ import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.setup.RingSchema;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.model.Bucket;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
@@ -29,27 +33,27 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * One run of the mirror's writer. Used once.
  *
  * <pre>
- * check the target ─► survey ─► feeds ─► properties, new buckets ─► lists ─► copy ─► store
+ * target ─► members ─► survey ─► feeds ─► properties, new buckets ─► lists ─► copy ─► store
  * </pre>
  *
  * <p>The feeds follow the survey and precede each write, so a wiped source changes no property. No
- * request is repeated. A bucket whose copy fails keeps its place, and the others continue. A round
- * without a survey only lists the buckets, beside its other work, and leaves a new one to the next.
+ * request is repeated. A bucket whose copy fails keeps its place, and the others continue. The
+ * survey follows the check of the members, because one that returns can bring a bucket.
  */
 final class Round {
 
   /**
    * What a round does beside the feeds and lists.
    *
-   * @param surveys whether it looks for new buckets and properties, and retries conflicts
+   * @param isFull whether it retries conflicts, and surveys even if that takes long
    * @param checksMembers whether it asks the source for members that are down, and for hints
    * @param maxNames at least 1
    */
-  record Plan(boolean surveys, boolean checksMembers, int maxNames) {}
+  record Plan(boolean isFull, boolean checksMembers, int maxNames) {}
 
   /**
    * @param isComplete whether the target has everything from before the round, except conflicts
-   * @param needsSurvey whether its survey has missed something, or it has found a new bucket
+   * @param needsSurvey whether its survey has missed something
    * @param hasBacklog whether it has advanced in a list, or in a long feed
    * @param hasFailedCopy whether a request for records has failed
    * @param obstacle why it is not complete; empty if it only had no room for all names
@@ -91,48 +95,55 @@ final class Round {
     link.folder().beginRunAfter(link.folder().writer());
     RecordSender sender = link.newSender();
     MirrorKeys atStart = checkTarget();
-    long startMillis = atStart.page().nowMillis();
     FollowingCopy run = link.run(sender, atStart);
-    if (plan.surveys()) {
-      Survey survey = survey();
-      copyChanges(run, Optional.of(survey));
-      if (!needsSurvey) known.follow(survey, places.keySet(), startMillis);
-    } else {
-      try (var list = new OrderedWork<Optional<Survey>>(it -> confirm(it, startMillis))) {
-        if (known.needsList()) list.submit(this::listBuckets);
-        copyChanges(run, Optional.empty());
-        list.finish();
-      }
+    if (listAgainAfterLoss(sender.directories())) {
+      store(run, link.record(0));
+      return new Result(false, true, false, false, Optional.empty());
     }
-    Result result = result();
-    long completeMillis =
-        result.isComplete() ? known.untilMillis() : link.ownRecord(atStart).completeMillis();
-    store(run, link.record(completeMillis));
-    return result;
-  }
-
-  private Optional<Survey> listBuckets() {
-    try {
-      return Optional.of(known.list(link).whole());
-    } catch (StoppedException e) {
-      failures.add(e);
-      return Optional.empty();
-    }
-  }
-
-  private void confirm(Optional<Survey> list, long startMillis) {
-    list.ifPresent(it -> needsSurvey = !known.confirm(it, places.keySet(), startMillis));
-  }
-
-  private void copyChanges(FollowingCopy run, Optional<Survey> survey) {
-    if (plan.checksMembers()) failures.attempt(this::checkMembers);
+    boolean isSettled = !plan.checksMembers() || failures.attempt(this::checkMembers);
+    Optional<Survey> survey =
+        plan.isFull() || known.needsList() ? Optional.of(survey()) : Optional.empty();
     readFeeds();
     survey.ifPresent(this::follow);
     for (BucketRound each : buckets)
       if (each.isRead()) failures.attempt(() -> each.readLists(budget));
     copy(run);
     buckets.forEach(each -> places.put(each.bucket(), each.place()));
-    survey.ifPresent(this::dropEmptyBuckets);
+    if (plan.isFull()) survey.ifPresent(this::dropEmptyBuckets);
+    link.folder().conflicts().replaceOfFeeds(rejections());
+    if (survey.isPresent() && isSettled && !needsSurvey) known.advance(atStart.page().nowMillis());
+    Result result = result();
+    long before = link.ownRecord(atStart).completeMillisOf(link.selection());
+    store(
+        run,
+        link.record(result.isComplete() && known.untilMillis() > 0 ? known.untilMillis() : before));
+    return result;
+  }
+
+  /**
+   * A majority of the replicas has stored each write. If the target has lost so many disks, no feed
+   * names the missing keys. Returns whether a bucket is affected.
+   */
+  private boolean listAgainAfterLoss(Set<String> directories) {
+    int lost = Sets.difference(link.folder().progress().directories(), directories).size();
+    if (lost == 0) return false;
+    RingSchema target = RingSchema.read(link.target().session());
+    List<Bucket> affected =
+        places.keySet().stream()
+            .filter(
+                bucket ->
+                    target.of(Scope.of(bucket)).map(BucketProperties::replicas).orElse(1)
+                        < 2 * lost)
+            .toList();
+    for (Bucket bucket : affected) {
+      places.put(bucket, places.get(bucket).unlisted());
+      link.console()
+          .errorLine(
+              "The target has lost a disk or a member. Comparing the "
+                  + RingProperties.nameOf(Scope.of(bucket))
+                  + " again.");
+    }
+    return !affected.isEmpty();
   }
 
   private MirrorKeys checkTarget() {
@@ -144,8 +155,10 @@ final class Round {
   }
 
   private Survey survey() {
-    link.source().findMembers();
-    link.target().findMembers();
+    if (plan.isFull()) {
+      link.source().findMembers();
+      link.target().findMembers();
+    }
     Survey survey = known.list(link);
     survey.failure().ifPresent(failures::add);
     needsSurvey =
@@ -163,36 +176,62 @@ final class Round {
   private void readFeeds() {
     places.forEach(
         (bucket, place) -> {
-          if (link.selection().contains(Scope.of(bucket)))
+          if (Survey.includes(link.selection(), Scope.of(bucket)))
             buckets.add(new BucketRound(link, bucket, place));
         });
     Collections.shuffle(buckets);
     failures.forEach(buckets, each -> each.readFeed(budget));
     if (!buckets.isEmpty() && buckets.stream().noneMatch(BucketRound::isRead))
-      throw failures.first().orElseThrow();
+      throw failures.first().orElseThrow(() -> lostFeeds(buckets.get(0)));
+  }
+
+  /** A source that accepts no cursor may be another ring. */
+  private static CannotContinueException lostFeeds(BucketRound any) {
+    return CannotContinueException.needsResync(
+        ("The source cannot continue the feed of the %s: %s. The feed was turned off, the mirror has paused for too long,"
+                + " or the source was wiped or restored. The target stays as it is.")
+            .formatted(
+                RingProperties.nameOf(Scope.of(any.bucket())), any.rejection().orElseThrow()));
+  }
+
+  private Map<Scope, String> rejections() {
+    Map<Scope, String> reasons =
+        new TreeMap<>(Comparator.comparing(Scope::type).thenComparing(Scope::bucket));
+    for (BucketRound each : buckets)
+      if (each.rejection().isPresent() && places.containsKey(each.bucket()))
+        reasons.put(
+            Scope.of(each.bucket()),
+            "the source cannot continue its feed, so it stays as it is. If it was emptied on purpose, empty it at the target too. Otherwise run the mirror with --verify, and then with --once --resync");
+    return reasons;
   }
 
   /** Copies the properties, and adds the new buckets and the conflicts to this round. */
   private void follow(Survey survey) {
     NodeSession session = link.target().session();
     RingSchema before = RingSchema.read(session);
+    Map<Scope, String> conflicts = survey.unknownNames(places.keySet());
+    Set<Scope> kept = new HashSet<>();
+    // A source that has lost the changes of a bucket may have lost its properties too.
+    for (Scope bucket : rejections().keySet())
+      kept.addAll(List.of(bucket, Scope.ofType(bucket.type())));
     List<Bucket> added = new ArrayList<>();
     for (Bucket bucket : survey.buckets())
-      if (!places.containsKey(bucket) && survey.hasFeed(bucket)) {
-        boolean isChecked = failures.attempt(() -> requireEmpty(bucket, before));
-        if (isChecked) added.add(bucket);
-        needsSurvey |= !isChecked;
-      }
-    SchemaCopy schema = SchemaCopy.run(survey, before, session);
-    link.folder().conflicts().replace(schema.conflicts());
+      if (!places.containsKey(bucket) && survey.hasFeed(bucket))
+        needsSurvey |=
+            !failures.attempt(
+                () -> {
+                  if (before.types().containsKey(bucket.type()) && hasKeysAtTarget(bucket))
+                    conflicts.put(Scope.of(bucket), "it " + Conflicts.FILLED);
+                  else added.add(bucket);
+                });
+    kept.addAll(conflicts.keySet());
+    SchemaCopy schema = SchemaCopy.run(survey, before, kept, session);
+    conflicts.putAll(schema.conflicts());
+    link.folder().conflicts().replace(conflicts);
     for (BucketRound each : buckets)
-      if (each.isRead()) each.retry(link.folder().conflicts().keysIn(each.bucket()));
+      if (plan.isFull() && each.isRead())
+        each.retry(link.folder().conflicts().keysIn(each.bucket()));
     begin(added.stream().filter(schema::canStore).toList());
-  }
-
-  private void requireEmpty(Bucket bucket, RingSchema target) {
-    if (target.types().containsKey(bucket.type()) && hasKeysAtTarget(bucket))
-      throw Link.filledBucket(bucket);
   }
 
   private boolean hasKeysAtTarget(Bucket bucket) {
@@ -234,22 +273,38 @@ final class Round {
     }
   }
 
-  /** A bucket without keys at both ends needs no feed. A later list finds its next key. */
+  /**
+   * A bucket without keys at both ends needs no feed, and a later list finds its next key. One that
+   * the operator has named stays, to show that its name is right. A bucket with a rejected cursor
+   * begins again when the target has none of its keys.
+   */
   private void dropEmptyBuckets(Survey survey) {
     if (survey.failure().isPresent()) return;
     Set<Bucket> present = survey.buckets();
-    for (BucketRound each : buckets)
-      if (each.isComplete() && !each.hasNames() && !present.contains(each.bucket()))
+    for (BucketRound each : buckets) {
+      boolean isUnused =
+          each.isComplete()
+              && !each.hasNames()
+              && !present.contains(each.bucket())
+              && link.selection().buckets().isEmpty();
+      if (isUnused || each.rejection().isPresent())
         failures.attempt(
             () -> {
-              if (!hasKeysAtTarget(each.bucket())) places.remove(each.bucket());
+              if (hasKeysAtTarget(each.bucket())) return;
+              places.remove(each.bucket());
+              needsSurvey |= each.rejection().isPresent();
             });
+    }
   }
 
   private Result result() {
     boolean isComplete =
-        failures.first().isEmpty() && buckets.stream().allMatch(BucketRound::isComplete);
-    if (!isComplete && buckets.stream().noneMatch(it -> it.hasNames() || it.hasBacklog()))
+        !needsSurvey
+            && failures.first().isEmpty()
+            && buckets.stream().allMatch(BucketRound::isComplete);
+    if (!isComplete
+        && !needsSurvey
+        && buckets.stream().noneMatch(it -> it.hasNames() || it.hasBacklog()))
       failures.add(
           new StoppedException(
               Exit.UNREACHABLE, "Not all members of the source have sent their change logs."));
@@ -264,7 +319,7 @@ final class Round {
   /** The target stores the round first, so it is behind the folder only if it has lost data. */
   private void store(FollowingCopy run, MirrorRecord record) {
     MirrorKeys.store(link.target().session(), run, record.content());
-    link.folder().store(record.round(), places);
+    link.folder().store(record.round(), places, run.sender().directories());
     link.folder().publish(record);
   }
 }

@@ -13,6 +13,7 @@ import io.gramme.core.model.PrintableText;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Gives the target the selected types and properties of the source.
@@ -28,13 +29,14 @@ record SchemaCopy(Survey source, RingSchema target, Map<Scope, String> conflicts
   /**
    * Sends the changes.
    *
+   * @param kept the types and buckets that stay as they are
    * @throws StoppedException if the target is unavailable
    */
-  static SchemaCopy run(Survey source, RingSchema before, NodeSession session) {
+  static SchemaCopy run(Survey source, RingSchema before, Set<Scope> kept, NodeSession session) {
     Map<Scope, String> conflicts = new LinkedHashMap<>();
     RingSchema target = before;
     for (int i = 0; i < COMPARISONS; i++) {
-      SchemaComparison comparison = source.comparedWith(target);
+      SchemaComparison comparison = source.comparedWith(target, kept);
       conflicts.clear();
       comparison.objections().forEach(it -> conflicts.put(it.scope(), it.reason()));
       if (comparison.changes().isEmpty()) break;

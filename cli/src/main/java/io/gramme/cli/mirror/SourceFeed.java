@@ -56,22 +56,28 @@ record SourceFeed(NodeSession session, Bucket bucket) {
    */
   record Page(List<Key> keys, String cursor, boolean isComplete) {}
 
+  /** The message is the reason that the source gives. */
+  static final class RejectedCursorException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    RejectedCursorException(String reason) {
+      super(reason);
+    }
+  }
+
   /** Returns a page without keys, at the present end of the feed. */
   Page now() {
     return page(get(""));
   }
 
   /**
-   * @throws CannotContinueException if the source rejects the cursor
+   * @throws RejectedCursorException if the source rejects the cursor
    */
-  Page after(String cursor, int max) {
+  Page after(String cursor, int max) throws RejectedCursorException {
     ObjectResponse response =
         get("&max=" + max + "&cursor=" + PercentCode.encode(Blob.utf8(cursor)));
     if (!REJECTIONS.contains(response.status())) return page(response);
-    throw CannotContinueException.needsResync(
-        ("The source cannot continue the feed of the %s: %s. The mirror has paused for too long,"
-                + " or the source was wiped or restored. The target stays as it is.")
-            .formatted(RingProperties.nameOf(Scope.of(bucket)), response.text().strip()));
+    throw new RejectedCursorException(response.text().strip());
   }
 
   private ObjectResponse get(String parameters) {

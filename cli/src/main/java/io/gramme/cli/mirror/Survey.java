@@ -1,5 +1,6 @@
 package io.gramme.cli.mirror;
 
+import com.google.common.collect.Sets;
 import io.gramme.cli.files.Selection;
 import io.gramme.cli.records.RingRecords;
 import io.gramme.cli.session.StoppedException;
@@ -8,13 +9,17 @@ import io.gramme.cli.setup.SchemaComparison;
 import io.gramme.cli.terminal.Program;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Excerpt;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Collectors;
 
 /**
  * The selected types and buckets of a ring.
@@ -30,6 +35,12 @@ record Survey(
 
   /** A round reads the feed of each. */
   static final int MAX_BUCKETS = 10_000;
+
+  /**
+   * What a ring stores for itself. A Redis client loads its scripts again when they are missing.
+   */
+  private static final Set<Scope> INTERNAL =
+      Set.of(Scope.of(MirrorKeys.BUCKET), new Scope("redis", Blob.utf8("scripts")));
 
   /**
    * Reads the properties, and lists the buckets.
@@ -69,7 +80,7 @@ record Survey(
 
   /** Whether a mirror copies a type or bucket. */
   static boolean includes(Selection selection, Scope scope) {
-    return selection.contains(scope) && !scope.equals(Scope.of(MirrorKeys.BUCKET));
+    return selection.contains(scope) && !INTERNAL.contains(scope);
   }
 
   /** Returns this survey if it lacks no bucket, and throws its failure otherwise. */
@@ -95,10 +106,40 @@ record Survey(
     return schema.of(Scope.of(bucket)).filter(BucketProperties::hasFeed).isPresent();
   }
 
-  /** The changes that give another ring the selected properties of this one. */
-  SchemaComparison comparedWith(RingSchema target) {
+  /**
+   * The changes that give another ring the selected properties of this one.
+   *
+   * @param kept the types and buckets that stay as they are
+   */
+  SchemaComparison comparedWith(RingSchema target, Set<Scope> kept) {
     return new SchemaComparison(
-        schema.copyFor(target).only(scope -> includes(selection, scope)), target);
+        schema.copyFor(target).only(scope -> includes(selection, scope) && !kept.contains(scope)),
+        target);
+  }
+
+  /**
+   * A conflict for each name of the selection that selects nothing, and so can be a typing error.
+   *
+   * @param copied the buckets that have had keys
+   */
+  Map<Scope, String> unknownNames(Set<Bucket> copied) {
+    Map<Scope, String> reasons = new LinkedHashMap<>();
+    for (String type : selection.types())
+      if (!schema.types().containsKey(type))
+        reasons.put(Scope.ofType(type), "the source has no such type. Check --type");
+    if (failure.isPresent()) return reasons;
+    Set<Blob> known =
+        Sets.union(buckets(), copied).stream()
+            .filter(it -> includes(selection, Scope.of(it)))
+            .map(Bucket::name)
+            .collect(Collectors.toSet());
+    String type = selection.types().stream().findFirst().orElse(Bucket.DEFAULT_TYPE);
+    for (String name : selection.buckets())
+      if (!known.contains(Blob.utf8(name)))
+        reasons.put(
+            new Scope(type, Blob.utf8(name)),
+            "the source has no keys and no properties in a bucket of this name. Check --bucket, or set gramme_changes=true on the bucket itself");
+    return reasons;
   }
 
   /**

@@ -85,7 +85,9 @@ final class TargetCommands {
   }
 
   private static Optional<String> problem(MirrorRecord record, Optional<Duration> lag, long max) {
-    if (lag.isEmpty()) return Optional.of("The first copy is not complete.");
+    if (lag.isEmpty())
+      return Optional.of(
+          "The first copy is not complete. It begins again after the selection has changed, or the target has lost a disk.");
     if (lag.get().compareTo(Duration.ofSeconds(max)) > 0)
       return Optional.of(
           "The lag is above %d s. The mirror does not run or is behind, or a member of the source is down."
@@ -96,7 +98,8 @@ final class TargetCommands {
   }
 
   private static ObjectNode document(MirrorRecord record, Optional<Duration> lag) {
-    ObjectNode tree = NodeSession.document("source", record.source());
+    ObjectNode tree =
+        NodeSession.document("source", record.source(), "selection", record.selection());
     tree.putNull("lag_seconds").putNull("complete_at");
     lag.ifPresent(
         it ->
@@ -106,12 +109,19 @@ final class TargetCommands {
   }
 
   private static String line(MirrorRecord record, Optional<Duration> lag) {
-    return "Mirror from %s: %s; conflicts: %d."
+    return "Mirror from %s: %s; conflicts: %d.%s"
         .formatted(
             PrintableText.of(record.source()),
             lag.map(it -> "lag " + it.toSeconds() + " s, " + completeness(record))
                 .orElse(completeness(record)),
-            record.conflicts());
+            record.conflicts(),
+            selection(record));
+  }
+
+  private static String selection(MirrorRecord record) {
+    return record.selection().isEmpty()
+        ? ""
+        : " It covers " + PrintableText.of(record.selection()) + ".";
   }
 
   private static String completeness(MirrorRecord record) {
@@ -133,11 +143,12 @@ final class TargetCommands {
             .findFirst()
             .map(
                 it ->
-                    "The mirror has ended. This ring has %s%s; conflicts: %d."
+                    "The mirror has ended. This ring has %s%s; conflicts: %d.%s"
                         .formatted(
                             it.completeMillis() == 0 ? "" : "a copy that is ",
                             completeness(it),
-                            it.conflicts()))
+                            it.conflicts(),
+                            selection(it)))
             .orElse("The mirror has ended already.");
     return NodeResponse.of(NodeSession.document("done", sentence));
   }

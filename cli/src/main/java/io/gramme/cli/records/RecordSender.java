@@ -7,9 +7,11 @@ import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.documents.Documents;
 import io.gramme.documents.ImportedRecords;
+import io.gramme.service.backup.BatchTerms;
 import io.gramme.service.backup.RecordBatch;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Supplier;
@@ -31,6 +33,14 @@ public final class RecordSender {
     TOO_LARGE
   }
 
+  /** Sets the terms of each batch with records, and learns which have ended. Thread-safe. */
+  public interface Guard {
+    BatchTerms before(RecordBatch batch);
+
+    /** The outcome of each write of the batch is known. */
+    void onEnded(RecordBatch batch);
+  }
+
   private final String node;
   private final NodeClient client;
   private final RingRetries retries;
@@ -40,6 +50,7 @@ public final class RecordSender {
   private volatile String start = "";
 
   private volatile List<String> directories = List.of();
+  private volatile Optional<Guard> guard = Optional.empty();
 
   /**
    * @param node the address of the node, {@code host:port}
@@ -58,6 +69,10 @@ public final class RecordSender {
    */
   public void begin() {
     post(new RecordBatch(List.of()), "");
+  }
+
+  public void guardBy(Guard next) {
+    guard = Optional.of(next);
   }
 
   /**
@@ -90,7 +105,7 @@ public final class RecordSender {
         retries.of(
             () -> {
               RecordBatch batch = batches.get();
-              return new Attempt(batch, exchange(request(batch, "")));
+              return new Attempt(batch, exchange(batch, ""));
             },
             each -> isTemporary(each.response()),
             Attempt::response);
@@ -119,8 +134,7 @@ public final class RecordSender {
   }
 
   private boolean post(RecordBatch batch, String query) {
-    ObjectRequest request = request(batch, query);
-    return stored(retries.of(() -> exchange(request), RecordSender::isTemporary, each -> each))
+    return stored(retries.of(() -> exchange(batch, query), RecordSender::isTemporary, each -> each))
         .isPresent();
   }
 
@@ -152,6 +166,11 @@ public final class RecordSender {
     return directories.contains(directory) || directory().equals(directory);
   }
 
+  /** Returns the data directories of the members. Call {@link #begin} first. */
+  public Set<String> directories() {
+    return Set.copyOf(directories);
+  }
+
   /** Returns the members that lack replicas until a range repair. */
   public List<String> pendingRepair() {
     return List.copyOf(pendingRepair);
@@ -159,6 +178,16 @@ public final class RecordSender {
 
   private static boolean isTemporary(NodeResponse response) {
     return response.exit() == NodeResponse.Exit.UNREACHABLE;
+  }
+
+  private NodeResponse exchange(RecordBatch batch, String query) {
+    if (guard.isEmpty() || batch.items().isEmpty()) return exchange(request(batch, query));
+    BatchTerms terms = guard.get().before(batch);
+    NodeResponse response =
+        exchange(request(batch, "?until=" + terms.untilMillis() + "&sync=" + terms.isSynced()));
+    if (response.isDone() || response.status() == HttpStatus.SC_REQUEST_TOO_LONG)
+      guard.get().onEnded(batch);
+    return response;
   }
 
   /** A lost connection is temporary only if the next response shows that the node is the same. */

@@ -2,7 +2,6 @@ package io.gramme.cli.records;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
@@ -12,6 +11,9 @@ import io.gramme.cli.session.ObjectResponse;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.cluster.buckets.IneffectiveProperty;
+import io.gramme.cluster.buckets.PropertyComparison;
+import io.gramme.cluster.buckets.PropertyComparison.Side;
 import io.gramme.core.codec.PercentCode;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Excerpt;
@@ -64,7 +66,7 @@ public record RingProperties(
    * node that may have missed changes.
    */
   public Optional<BucketProperties> read(Scope scope) {
-    NodeResponse response = getWithWarnings(propertiesPath(scope));
+    NodeResponse response = get(propertiesPath(scope));
     if (response.status() == HttpStatus.SC_NOT_FOUND) return Optional.empty();
     JsonNode tree = done("read the " + nameOf(scope), response);
     return Optional.of(
@@ -97,15 +99,34 @@ public record RingProperties(
 
   public void create(Scope type, Map<String, Object> values) {
     String path = usesClientRoutes ? "/types/" + path(type).type() : propertiesPath(type);
-    done("create the " + nameOf(type), send("POST", path, body(values)));
+    done("create the " + nameOf(type), send("POST", path, values));
   }
 
   public void change(Scope scope, Map<String, Object> values) {
-    done("change the " + nameOf(scope), send("PUT", propertiesPath(scope), body(values)));
+    done("change the " + nameOf(scope), send("PUT", propertiesPath(scope), values));
   }
 
-  private static JsonNode body(Map<String, Object> values) {
-    return JSON.valueToTree(new Properties(values));
+  /**
+   * Gives a bucket without keys the {@linkplain PropertyComparison#equalOwnValues own values} of
+   * its original that it only inherits so far. Call it after all other changes of the bucket.
+   */
+  public void keepOwn(Scope bucket, Side original) {
+    if (original.own().isEmpty()) return;
+    Map<String, Object> values =
+        read(Scope.ofType(bucket.type()))
+            .flatMap(type -> read(bucket).map(effective -> new Side(effective, type)))
+            .<Map<String, Object>>map(
+                here -> new PropertyComparison(original, here).equalOwnValues())
+            .orElse(Map.of());
+    if (!values.isEmpty() && !hasKeys(bucket)) change(bucket, values);
+  }
+
+  private NodeResponse send(String method, String path, Map<String, Object> values) {
+    String body = JSON.valueToTree(new Properties(values)).toString();
+    return send(
+        ObjectRequest.of(method, path)
+            .with("Content-Type", "application/json")
+            .with(Blob.utf8(body).bytes()));
   }
 
   private String propertiesPath(Scope scope) {
@@ -129,11 +150,12 @@ public record RingProperties(
     return PercentCode.encode(name).replace(".", "%2E");
   }
 
-  private NodeResponse getWithWarnings(String path) {
+  /** Prints each warning once. A copy also carries the properties without effect, on purpose. */
+  private NodeResponse send(ObjectRequest request) {
     try {
-      ObjectResponse response = session.exchange(ObjectRequest.of("GET", path));
+      ObjectResponse response = session.exchange(request);
       for (String warning : response.warnings())
-        if (shownWarnings.add(warning)) {
+        if (!warning.contains(IneffectiveProperty.NO_EFFECT) && shownWarnings.add(warning)) {
           session.console().endProgress();
           session.console().errorLine("Warning: " + warning + ".");
         }
@@ -144,15 +166,7 @@ public record RingProperties(
   }
 
   private NodeResponse get(String path) {
-    return send("GET", path, MissingNode.getInstance());
-  }
-
-  private NodeResponse send(String method, String path, JsonNode body) {
-    try {
-      return session.client().send(session.node(), method, path, body);
-    } catch (NodeUnreachableException e) {
-      throw new StoppedException(NodeResponse.Exit.UNREACHABLE, e.getMessage());
-    }
+    return send(ObjectRequest.of("GET", path));
   }
 
   private JsonNode done(String what, NodeResponse response) {

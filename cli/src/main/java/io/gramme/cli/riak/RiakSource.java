@@ -192,9 +192,10 @@ public final class RiakSource implements LiveSource {
     if (!isName(name)) return invalid("a bucket of the type " + type, name);
     Scope scope = new Scope(type, name);
     Map<String, Object> values = lists.properties(scope);
-    if (!type.equals(Bucket.DEFAULT_TYPE))
-      values.entrySet().removeAll(typeProperties.get(type).entrySet());
-    return new Item.Properties("", scope, values);
+    Map<String, Object> own = new HashMap<>(values);
+    own.entrySet().removeAll(typeProperties.get(type).entrySet());
+    return new Item.Properties(
+        "", scope, type.equals(Bucket.DEFAULT_TYPE) ? values : own, own.keySet());
   }
 
   private Item onKey(Blob name) {

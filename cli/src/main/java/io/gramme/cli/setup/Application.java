@@ -69,6 +69,22 @@ final class Application {
   }
 
   /**
+   * The sentences about what the ring has beyond the file.
+   *
+   * @throws StoppedException if the ring does not respond in time
+   */
+  List<String> surplus() {
+    List<String> sentences = new ArrayList<>();
+    patiently(
+        () -> sentences.addAll(new Surplus(file, RingSchema.read(session), users()).sentences()));
+    return sentences;
+  }
+
+  private List<UserList.User> users() {
+    return file.users().isEmpty() ? List.of() : UserChange.usersAt(session);
+  }
+
+  /**
    * Returns the changes without making them.
    *
    * @throws StoppedException if the file cannot be applied, or the ring is not ready in time
@@ -146,11 +162,7 @@ final class Application {
 
   private SetUpComparison compare() {
     readiness.requireMajority();
-    SetUpComparison comparison =
-        new SetUpComparison(
-            file,
-            RingSchema.read(session),
-            file.users().isEmpty() ? List.of() : UserChange.usersAt(session));
+    SetUpComparison comparison = new SetUpComparison(file, RingSchema.read(session), users());
     List<String> lines = new ArrayList<>(comparison.faults());
     lines.addAll(comparison.contradictions());
     if (!lines.isEmpty()) {

@@ -86,18 +86,25 @@ public final class ApplyCommand {
       else application.run();
       application.notes().forEach(result.putArray("notes")::add);
       if (!isJson) application.notes().forEach(console::line);
-      return NodeResponse.of(result.put("done", summary(changes.size(), isDry)));
+      List<String> surplus = application.surplus();
+      surplus.forEach(result.putArray("beyond_file")::add);
+      if (!isJson) surplus.forEach(console::line);
+      return NodeResponse.of(result.put("done", summary(changes.size(), isDry, surplus)));
     } catch (StoppedException | IllegalArgumentException e) {
       NodeResponse failure = NodeResponse.failed(e);
       return new NodeResponse(failure.status(), result, failure.text());
     }
   }
 
-  private static String summary(int changes, boolean isDry) {
+  private static String summary(int changes, boolean isDry, List<String> surplus) {
     String count = changes == 0 ? "no changes" : changes == 1 ? "1 change" : changes + " changes";
-    return isDry
-        ? "This dry run has found " + count + ", and made none."
-        : "The ring matches the file, after " + count + ".";
+    if (isDry) return "This dry run has found " + count + ", and made none.";
+    return (surplus.isEmpty()
+            ? "The ring matches the file"
+            : "The ring has all that the file names, and more")
+        + ", after "
+        + count
+        + ".";
   }
 
   private static SetUpFile read(String name, Console console) {

@@ -14,6 +14,7 @@ import io.gramme.cluster.buckets.PropertyComparison.Side;
 import io.gramme.core.codec.PercentCode;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -92,7 +93,7 @@ public record RingSchema(
 
   /**
    * The schema that gives another ring the effective properties of this one. It also undoes there
-   * what clients have reset or removed here.
+   * what clients have reset or removed here. A bucket names no value that it inherits in both.
    */
   public Schema copyFor(RingSchema other) {
     Set<Scope> scopes = new HashSet<>(buckets.keySet());
@@ -100,6 +101,14 @@ public record RingSchema(
     types.keySet().forEach(name -> scopes.add(Scope.ofType(name)));
     Map<Scope, Map<String, Object>> all = new HashMap<>();
     for (Scope scope : scopes) of(scope).ifPresent(it -> all.put(scope, whole(scope, it)));
+    for (Scope scope : all.keySet()) {
+      if (scope.isType()) continue;
+      Map<String, Object> inherited = new HashMap<>(all.get(Scope.ofType(scope.type())));
+      inherited.remove(BucketProperties.INDEXES);
+      for (RingSchema ring : List.of(this, other))
+        inherited.keySet().removeAll(ring.buckets.getOrDefault(scope, Map.of()).keySet());
+      all.get(scope).entrySet().removeAll(inherited.entrySet());
+    }
     return new Schema(all, true);
   }
 

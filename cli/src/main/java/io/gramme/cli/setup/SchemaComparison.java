@@ -9,6 +9,7 @@ import io.gramme.cli.setup.SchemaChange.SetProperties;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.cluster.buckets.IneffectiveProperty;
+import io.gramme.cluster.buckets.PropertyComparison;
 import io.gramme.cluster.buckets.PropertyRules;
 import io.gramme.cluster.buckets.PropertyRules.Problem;
 import io.gramme.core.datatypes.HyperLogLog;
@@ -222,8 +223,16 @@ public final class SchemaComparison {
     all.put(BucketProperties.RIAK_CONSISTENT, before.isConsistent());
     all.put(BucketProperties.PUT_ONCE, before.putsOnce());
     change.entrySet().removeIf(each -> isAbsent(scope, each.getKey(), each.getValue(), before));
+    all.keySet().removeIf(name -> isInherited(scope, name, before));
     change.entrySet().removeAll(all.entrySet());
     return change;
+  }
+
+  /** Whether a bucket has a value only from its type, and would follow a change of that. */
+  private boolean isInherited(Scope scope, String name, BucketProperties before) {
+    return !scope.isType()
+        && PropertyComparison.canBeOwn(name, before)
+        && !ring.buckets().getOrDefault(scope, Map.of()).containsKey(name);
   }
 
   /** Whether a value would remove a property without effect that is not set. */

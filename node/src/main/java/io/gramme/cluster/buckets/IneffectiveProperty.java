@@ -23,6 +23,9 @@ import java.util.TreeMap;
  */
 public record IneffectiveProperty(String name, boolean isOverruled) {
 
+  /** A part of each {@link #sentence}. */
+  public static final String NO_EFFECT = " has no effect";
+
   /** The value that removes such a property. */
   static final String EMPTY = "";
 
@@ -154,7 +157,7 @@ public record IneffectiveProperty(String name, boolean isOverruled) {
 
   /** One line that names the property, and the nearest real one or the reason. */
   public String sentence() {
-    String subject = new Excerpt(name) + " has no effect";
+    String subject = new Excerpt(name) + NO_EFFECT;
     if (isOverruled) return subject + ": " + OVERRULED;
     if (REASONS.containsKey(name)) return subject + ": " + REASONS.get(name);
     return nearest()

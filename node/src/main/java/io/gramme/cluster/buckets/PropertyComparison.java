@@ -40,8 +40,13 @@ public record PropertyComparison(Side backup, Side ring) {
    *
    * @param effective the properties of the type or bucket
    * @param inherited those of a bucket's type, or the defaults of a type
+   * @param own the properties that a bucket is known to set itself, also to an inherited value
    */
-  public record Side(BucketProperties effective, BucketProperties inherited) {
+  public record Side(BucketProperties effective, BucketProperties inherited, Set<String> own) {
+
+    public Side(BucketProperties effective, BucketProperties inherited) {
+      this(effective, inherited, Set.of());
+    }
 
     /** The side of a type that exists. */
     public static Side ofType(String type, BucketProperties effective) {
@@ -67,9 +72,9 @@ public record PropertyComparison(Side backup, Side ring) {
       return new Side(inherited, inherited);
     }
 
-    /** Whether a property differs from the inherited one. */
+    /** Whether a property is its own, or differs from the inherited one. */
     public boolean isSet(String name) {
-      return !Objects.equals(valueOf(name), inherited.asMap().get(name));
+      return own.contains(name) || !Objects.equals(valueOf(name), inherited.asMap().get(name));
     }
 
     /** The value of a property that decides the kind, without what earlier versions stored. */
@@ -159,6 +164,27 @@ public record PropertyComparison(Side backup, Side ring) {
       if (after.asMap().get(name) instanceof Integer number && number > after.replicas())
         change.put(name, "all");
     return change;
+  }
+
+  /** Whether a bucket can keep the value of its type as its own, with an effect. */
+  public static boolean canBeOwn(String name, BucketProperties bucket) {
+    return !OF_CREATION.contains(name)
+        && !name.equals(BucketProperties.RIAK_CONSISTENT)
+        && !name.equals(BucketProperties.INDEXES)
+        && !(bucket.isConsistent() && name.equals("n_val"))
+        && !IneffectiveProperty.isInert(name, bucket);
+  }
+
+  /**
+   * The own values of a bucket in the backup that equal those of its type in the ring. They change
+   * nothing now, but protect the bucket from a later change of the type.
+   */
+  public SortedMap<String, Object> equalOwnValues() {
+    SortedMap<String, Object> values = backup.effective().asMap();
+    values.keySet().retainAll(backup.own());
+    values.keySet().removeAll(differences().keySet());
+    values.keySet().removeIf(name -> !canBeOwn(name, ring.effective()) || !isFree(name));
+    return values;
   }
 
   /** The values of the request that creates the type of the backup. */

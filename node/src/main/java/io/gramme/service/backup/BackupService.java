@@ -35,7 +35,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,7 +72,7 @@ public final class BackupService implements Backups {
 
   private final Settings settings;
   private final NodeView view;
-  private final Function<RecordBatch, CompletionStage<AdminResult>> recordImport;
+  private final BiFunction<RecordBatch, BatchTerms, CompletionStage<AdminResult>> recordImport;
   private final ImportProgress imports;
   private final AtomicReference<Optional<Thread>> running = new AtomicReference<>(Optional.empty());
   private final ScheduledExecutorService watcher =
@@ -91,7 +91,7 @@ public final class BackupService implements Backups {
   public BackupService(
       Settings settings,
       NodeView view,
-      Function<RecordBatch, CompletionStage<AdminResult>> recordImport) {
+      BiFunction<RecordBatch, BatchTerms, CompletionStage<AdminResult>> recordImport) {
     this.settings = settings;
     this.bytesPerSecond = settings.bytesPerSecond();
     this.view = view;
@@ -200,8 +200,8 @@ public final class BackupService implements Backups {
   }
 
   @Override
-  public CompletionStage<AdminResult> take(RecordBatch batch) {
-    return recordImport.apply(batch);
+  public CompletionStage<AdminResult> take(RecordBatch batch, BatchTerms terms) {
+    return recordImport.apply(batch, terms);
   }
 
   @Override

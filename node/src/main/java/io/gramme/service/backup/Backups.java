@@ -63,7 +63,7 @@ public interface Backups {
    * instead. Its success counts only the records whose condition has held. Do not repeat it after a
    * failure without a new read of its keys.
    */
-  CompletionStage<AdminResult> take(RecordBatch batch);
+  CompletionStage<AdminResult> take(RecordBatch batch, BatchTerms terms);
 
   /**
    * Stores how far the sender of an import is, for operators.

@@ -17,28 +17,27 @@ import java.util.stream.IntStream;
 /** Writes the keys of a conditional {@link RecordBatch}, each with a consensus round. */
 public record ConditionalWrites(KeyValue store) {
 
-  /** An imported value keeps the expiry of its source, or has none. */
-  private static final WriteOptions OPTIONS =
-      WriteOptions.defaults(Duration.ofSeconds(10)).lasting(Lifetime.ENDLESS);
-
   /** Returns for each item the reason why it is not known to be written; empty if it is. */
-  public CompletionStage<List<Optional<Refusal>>> write(RecordBatch batch) {
+  public CompletionStage<List<Optional<Refusal>>> write(RecordBatch batch, Duration timeout) {
+    // An imported value keeps the expiry of its source, or has none.
+    WriteOptions options = WriteOptions.defaults(timeout).lasting(Lifetime.ENDLESS);
     List<CompletableFuture<WriteOutcome>> outcomes =
         IntStream.range(0, batch.items().size())
-            .mapToObj(i -> write(batch.items().get(i), batch.revisions().get(i)))
+            .mapToObj(i -> write(batch.items().get(i), batch.revisions().get(i), options))
             .toList();
     return CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new))
         .thenApply(done -> outcomes.stream().map(each -> refusalOf(each.join())).toList());
   }
 
-  private CompletableFuture<WriteOutcome> write(RecordBatch.Item item, long revision) {
+  private CompletableFuture<WriteOutcome> write(
+      RecordBatch.Item item, long revision, WriteOptions options) {
     Condition condition =
         revision == Condition.NO_VALUE
             ? Condition.HAS_NO_VALUE
             : Condition.revisionIn(List.of(revision));
     return (item.siblings().versions().get(0).payload() instanceof Value value
-            ? store.putIf(item.key(), condition, value, OPTIONS)
-            : store.deleteIf(item.key(), condition, OPTIONS))
+            ? store.putIf(item.key(), condition, value, options)
+            : store.deleteIf(item.key(), condition, options))
         .toCompletableFuture();
   }
 

@@ -53,12 +53,13 @@ final class PendingRecord {
   /** In the order of the primaries. */
   private final Merged[] slots;
 
-  PendingRecord(RecordBatch.Item item, Ring ring, BucketProperties bucket) {
+  PendingRecord(RecordBatch.Item item, Ring ring, BucketProperties bucket, boolean isSynced) {
     this.item = item;
     partition = ring.partitionOf(item.key());
     replicas = ReplicaSet.of(ring, partition, bucket.replicas());
     policy = new ReplicationPolicy(bucket.replicas(), reconciliation(bucket));
-    durability = bucket.durability() == Durability.BUFFERED ? Durability.OS : bucket.durability();
+    durability =
+        isSynced || bucket.durability() == Durability.SYNC ? Durability.SYNC : Durability.OS;
     slots = new Merged[replicas.primaries().size()];
     Arrays.fill(slots, Merged.AWAITED);
   }

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -53,14 +54,15 @@ public record RecordImport(
     ActorRef<HintProtocol.Command> hints,
     ActorRef<Admission.Command> admission,
     Buckets buckets,
-    Function<RecordBatch, CompletionStage<List<Optional<Refusal>>>> rounds,
+    BiFunction<RecordBatch, Duration, CompletionStage<List<Optional<Refusal>>>> rounds,
     IntConsumer counter,
     ActorSystem<?> system) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration ROUND_TIMEOUT = Duration.ofSeconds(10);
 
   /** Implements {@link Backups#take}. */
-  public CompletionStage<AdminResult> take(RecordBatch batch) {
+  public CompletionStage<AdminResult> take(RecordBatch batch, BatchTerms terms) {
     Optional<Ring> ring = view.ring().filter(known -> view.membershipStatus().mayServe());
     Optional<BucketCatalog> catalog = view.catalog();
     if (ring.isEmpty() || catalog.isEmpty())
@@ -78,11 +80,17 @@ public record RecordImport(
       Optional<String> problem = new BucketFit(item, bucket.get(), batch.isConditional()).problem();
       if (problem.isPresent())
         return CompletableFuture.completedStage(AdminResult.refused(problem.get()));
-      records.add(new PendingRecord(item, ring.get(), bucket.get()));
+      records.add(new PendingRecord(item, ring.get(), bucket.get(), terms.isSynced()));
     }
     if (batch.isConditional())
-      return whenAdmitted(() -> rounds.apply(batch).thenApply(this::conditionalResult));
-    Supplier<CompletionStage<AdminResult>> merges = () -> all(records);
+      return whenAdmitted(
+          () ->
+              within(
+                  ROUND_TIMEOUT,
+                  terms,
+                  left -> rounds.apply(batch, left).thenApply(this::conditionalResult)));
+    Supplier<CompletionStage<AdminResult>> merges =
+        () -> within(TIMEOUT, terms, left -> all(records, left));
     return using(
         MarkedFeature.OLD_COUNTERS,
         batch.items().stream().anyMatch(BucketFit::isOldCounter),
@@ -113,6 +121,14 @@ public record RecordImport(
             isAdmitted -> isAdmitted ? work.get() : noAnswer("the admission control of this node"));
   }
 
+  private CompletionStage<AdminResult> within(
+      Duration timeout, BatchTerms terms, Function<Duration, CompletionStage<AdminResult>> work) {
+    long leftMillis = Math.min(timeout.toMillis(), terms.untilMillis() - view.nowMillis());
+    return leftMillis > 0
+        ? work.apply(Duration.ofMillis(leftMillis))
+        : noAnswer("this node, which has received the batch after its deadline,");
+  }
+
   private CompletionStage<Boolean> admitted() {
     return AskPattern.<Admission.Command, Admission.Answer>ask(
             admission,
@@ -127,12 +143,12 @@ public record RecordImport(
   }
 
   /** The request counts no bytes, because the port has reserved those of the batch. */
-  private CompletionStage<AdminResult> all(List<PendingRecord> records) {
+  private CompletionStage<AdminResult> all(List<PendingRecord> records, Duration timeout) {
     CompletableFuture<AdminResult> result = new CompletableFuture<>();
     Runnable onEnded = () -> result.complete(result(records));
     coordinators.tell(
         new Coordinators.Run(
-            TIMEOUT,
+            timeout,
             0,
             Trace.NONE,
             (host, request) -> new ImportCoordinator(host, request, records, onEnded),

@@ -2,9 +2,11 @@ package io.gramme.service.data;
 
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.model.Bucket;
+import io.gramme.core.model.RequestFailure;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
 
@@ -115,6 +117,9 @@ public interface Buckets {
 
   /** The number of members of the ring. */
   int members();
+
+  /** The requests that fail in a bucket with these properties although all members are healthy. */
+  Set<RequestFailure> failuresOf(BucketProperties properties);
 
   /** Whether a majority may have changed properties without this node. */
   boolean isBehind();

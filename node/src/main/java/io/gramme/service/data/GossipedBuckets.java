@@ -9,6 +9,9 @@ import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Deadline;
 import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.model.RequestFailure;
+import io.gramme.request.coordination.forecast.Forecast;
+import io.gramme.request.coordination.forecast.NodeConditions;
 import io.gramme.service.NodeView;
 import io.gramme.service.status.Admin;
 import java.time.Duration;
@@ -16,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -215,5 +219,18 @@ public final class GossipedBuckets implements Buckets {
       case WRITE_FAILED -> Changed.WRITE_FAILED;
       case DISK_FULL -> Changed.DISK_FULL;
     };
+  }
+
+  @Override
+  public Set<RequestFailure> failuresOf(BucketProperties properties) {
+    if (properties.isConsistent()) return Set.of();
+    return view.ring()
+        .filter(ring -> ring.version().members().size() < properties.replicas())
+        .map(
+            ring ->
+                new Forecast(ring, NodeConditions.healthy(ring.participants()))
+                    .of(properties)
+                    .keySet())
+        .orElse(Set.of());
   }
 }

@@ -194,7 +194,8 @@ class BackupServiceTest {
             new BackupService.Settings(
                 what, bytesPerSecond, Duration.ofHours(1), Duration.ofMillis(20)),
             view,
-            batch -> CompletableFuture.completedStage(AdminResult.refused("imports are disabled")));
+            (batch, terms) ->
+                CompletableFuture.completedStage(AdminResult.refused("imports are disabled")));
     services.add(service);
     return service;
   }

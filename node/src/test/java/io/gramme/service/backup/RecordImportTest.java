@@ -22,6 +22,7 @@ import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.DataTypeState;
+import io.gramme.core.model.Durability;
 import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Member;
@@ -49,6 +50,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
@@ -87,7 +89,7 @@ class RecordImportTest {
           hints.ref(),
           admission.ref(),
           new GossipedBuckets(view, keeper.ref(), kit.scheduler()),
-          batch -> rounds,
+          (batch, timeout) -> rounds,
           counted::addAndGet,
           kit.system());
 
@@ -110,6 +112,16 @@ class RecordImportTest {
     assertThat(taken).isNotDone();
     merge.replyTo().tell(new VnodeProtocol.Stored(merge.request(), ANN));
     assertThat(taken.join()).isInstanceOf(AdminResult.Done.class);
+  }
+
+  @Test
+  void syncsABatchOnDemand() {
+    ringOf(ANN);
+    recordImport.take(
+        new RecordBatch(List.of(new RecordBatch.Item(CART, APPLES))),
+        new BatchTerms(Long.MAX_VALUE, true));
+    grant();
+    assertThat(vnodes.expectMessageClass(Merge.class).durability()).isEqualTo(Durability.SYNC);
   }
 
   @Test
@@ -156,7 +168,7 @@ class RecordImportTest {
   @Test
   void createsTheTypeOfOldCountersBeforeItImportsOne() {
     ringOf(ANN);
-    recordImport.take(oldCounter());
+    take(oldCounter());
     var create = keeper.expectMessageClass(BucketKeeper.Create.class);
     assertThat(create.scope().type()).isEqualTo(MarkedFeature.OLD_COUNTERS.markingType());
     assertThat(create.values()).containsEntry("gramme_datatype", "counter");
@@ -165,7 +177,7 @@ class RecordImportTest {
   @Test
   void rejectsOldCounterWhileTheVersionOfAMemberIsUnknown() {
     ringOf(ANN, new NodeId("bob"));
-    assertThat(recordImport.take(oldCounter()).toCompletableFuture().join())
+    assertThat(take(oldCounter()).toCompletableFuture().join())
         .isEqualTo(
             AdminResult.refused(
                 "these members have a version without old counters, or an unknown one; upgrade or"
@@ -175,7 +187,7 @@ class RecordImportTest {
   @Test
   void rejectsOldCounterThatExpires() {
     ringOf(ANN);
-    assertThat(recordImport.take(oldCounter(new Expiry.At(9))).toCompletableFuture().join())
+    assertThat(take(oldCounter(new Expiry.At(9))).toCompletableFuture().join())
         .isEqualTo(
             AdminResult.refused(
                 "the bucket type default of this ring has no counters that expire"));
@@ -235,8 +247,7 @@ class RecordImportTest {
     Version pears =
         new Version(
             new Dot(3, 1), HybridTime.ofMillis(7), VersionVector.EMPTY, Value.text("pears"));
-    recordImport.take(
-        new RecordBatch(List.of(new RecordBatch.Item(CART, APPLES.merge(Siblings.of(pears))))));
+    take(new RecordBatch(List.of(new RecordBatch.Item(CART, APPLES.merge(Siblings.of(pears))))));
     grant();
     assertThat(vnodes.expectMessageClass(Merge.class).policy().reconciliation())
         .isEqualTo(Reconciliation.KEEP_SIBLINGS);
@@ -289,10 +300,10 @@ class RecordImportTest {
             new RecordBatch(List.of(new RecordBatch.Item(CART, proposal))),
             new RecordBatch(List.of(new RecordBatch.Item(CART, APPLES)), List.of(0L)));
     for (RecordBatch batch : wrong)
-      assertThat(recordImport.take(batch).toCompletableFuture())
+      assertThat(take(batch).toCompletableFuture())
           .isCompletedWithValueMatching(AdminResult.Refused.class::isInstance);
 
-    recordImport.take(new RecordBatch(List.of(new RecordBatch.Item(NAME, proposal))));
+    take(new RecordBatch(List.of(new RecordBatch.Item(NAME, proposal))));
     grant();
     assertThat(vnodes.expectMessageClass(Merge.class).policy().reconciliation())
         .isEqualTo(Reconciliation.HIGHEST_BALLOT);
@@ -302,9 +313,7 @@ class RecordImportTest {
   void reportsNoAnswerWhenTheOutcomeOfARoundIsUnknown() {
     ringWithConsistentType();
     rounds.complete(List.of(Optional.of(new Refusal.OutcomeUnknown())));
-    var taken =
-        recordImport.take(
-            new RecordBatch(List.of(new RecordBatch.Item(NAME, APPLES)), List.of(0L)));
+    var taken = take(new RecordBatch(List.of(new RecordBatch.Item(NAME, APPLES)), List.of(0L)));
     grant();
     assertThat(taken.toCompletableFuture().join()).isInstanceOf(AdminResult.NoAnswer.class);
   }
@@ -348,10 +357,12 @@ class RecordImportTest {
   }
 
   private CompletableFuture<AdminResult> take(Key... keys) {
-    return recordImport
-        .take(
-            new RecordBatch(
-                List.of(keys).stream().map(key -> new RecordBatch.Item(key, APPLES)).toList()))
+    return take(new RecordBatch(
+            List.of(keys).stream().map(key -> new RecordBatch.Item(key, APPLES)).toList()))
         .toCompletableFuture();
+  }
+
+  private CompletionStage<AdminResult> take(RecordBatch batch) {
+    return recordImport.take(batch, BatchTerms.NONE);
   }
 }

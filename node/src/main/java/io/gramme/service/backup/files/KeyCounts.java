@@ -24,6 +24,7 @@ public final class KeyCounts {
   private long nameBytes;
   private long keys;
   private long deleted;
+  private long expired;
   private long inOtherBuckets;
 
   /**
@@ -56,6 +57,7 @@ public final class KeyCounts {
   public void add(Key key, Siblings siblings) {
     if (siblings.asOf(nowMillis).isDeleted()) {
       deleted++;
+      if (!siblings.isDeleted()) expired++;
       return;
     }
     keys++;
@@ -76,6 +78,16 @@ public final class KeyCounts {
   /** The number of keys that have only tombstones and expired values. */
   public long deleted() {
     return deleted;
+  }
+
+  /** The number of the {@link #deleted} keys that have an expired value. */
+  public long expired() {
+    return expired;
+  }
+
+  /** Tells an operator about such keys. */
+  public static String sentenceOfExpired(long keys) {
+    return "Keys left out as expired: " + keys + ". A backup lacks the renewals that followed it.";
   }
 
   /** The number of keys with a value in each listed bucket. */
