@@ -282,9 +282,9 @@ class MirrorTest {
     pair.once();
     target.change(put(key("filled", "k"), "of a client"));
     source.change(put(key("filled", "other"), "1"));
-    CommandRun later = pair.run();
+    CommandRun later = pair.run("--once");
     assertThat(later.exit()).isOne();
-    assertThat(later.err()).contains("filled/b has keys at the target");
+    assertThat(later.err()).contains("filled/b: it has keys at the target");
   }
 
   @Test
@@ -306,7 +306,7 @@ class MirrorTest {
     pair.once();
     pair.assertEqualExports();
 
-    target.change(held.get(0));
+    target.send(held.get(0));
 
     pair.assertEqualExports();
   }

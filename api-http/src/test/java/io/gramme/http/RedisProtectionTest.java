@@ -1,6 +1,7 @@
 package io.gramme.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gramme.api.limits.RequestsInFlight;
@@ -16,6 +17,7 @@ import io.gramme.core.model.Bucket;
 import io.gramme.process.RedisConnection;
 import io.gramme.process.WholeNode;
 import io.gramme.service.query.Queries;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -208,22 +210,28 @@ class RedisProtectionTest {
 
   @Test
   void rejectsWhatExceedsLimitAndStaysOpen() {
-    String keys = IntStream.range(0, 1_000).mapToObj(i -> " k" + i).collect(Collectors.joining());
+    String keys = IntStream.range(0, 2_000).mapToObj(i -> " k" + i).collect(Collectors.joining());
     assertThat(redis.calls("GET ", "GET " + "k".repeat(4_097)))
         .containsOnly("-ERR a key has 1 to 4096 bytes");
     assertThat(redis.call("SELECT 256")).isEqualTo("-ERR DB index is out of range");
-    assertThat(redis.call("AUTH shop " + "s".repeat(4_093))).contains("at most 4096 bytes");
+
     assertThat(redis.call("CLIENT SETNAME " + "n".repeat(1_025))).contains("at most 1024 bytes");
     assertThat(redis.call("KEYS " + "?".repeat(256))).startsWith("-ERR").contains("255");
     assertThat(redis.call("SET big x" + MIB)).contains("max-value-bytes");
-    assertThat(redis.call("SET big " + MIB.repeat(8))).contains("has at most 8388608 bytes");
+    assertThat(redis.call("SET big " + MIB.repeat(8))).contains("have at most 8388608 bytes");
     assertThat(redis.call("EXISTS" + keys)).isEqualTo(":0");
-    assertThat(redis.call("EXISTS one" + keys)).contains("at most 1000 keys");
+
     assertThat(redis.call("MSET big " + MIB + " large " + MIB)).isEqualTo("+OK");
     assertThat(redis.call("MGET" + " big large".repeat(9)))
         .contains("a reply has at most 16777216");
-    redis.send("MULTI").send(Collections.nCopies(8, "SET big " + MIB).toArray(String[]::new));
-    assertThat(redis.send("EXEC").receive(10).get(9)).startsWith("-EXECABORT");
+    redis.send("MULTI").send(Collections.nCopies(16, "SET big " + MIB).toArray(String[]::new));
+    assertThat(redis.send("EXEC").receive(18).get(17)).startsWith("-EXECABORT");
+  }
+
+  @Test
+  void closesAfterALoginThatItCannotCheck() {
+    assertThat(redis.call("AUTH shop " + "s".repeat(4_093))).contains("at most 4096 bytes");
+    assertThatThrownBy(() -> redis.call("PING")).isInstanceOf(UncheckedIOException.class);
   }
 
   @Test

@@ -90,7 +90,7 @@ class RedisScriptsTest {
 
   @Test
   void refusesCallWithTheReasonOfItsCommand() {
-    assertThat(eval(ann, "redis.call('ZADD', KEYS[1], 1, 1)", "k")).contains("no sorted sets");
+    assertThat(eval(ann, "redis.call('LPUSH', KEYS[1], 1)", "k")).contains("no lists");
     assertThat(eval(ann, "redis.call('KEYS', '*')", "k")).contains("only the commands for one key");
   }
 

@@ -1,6 +1,5 @@
 package io.gramme.cli.mirror;
 
-
 /**
  * The time up to which a mirror knows every bucket with keys. No feed names a new bucket, so the
  * target is never complete beyond this time. Not thread-safe.
