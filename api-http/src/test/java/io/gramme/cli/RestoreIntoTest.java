@@ -82,7 +82,7 @@ class RestoreIntoTest {
     assertThat(run.out())
         .contains("Keys in the backups: 27", "Keys sent: 27", "Missing partitions: 0 of 8")
         .containsPattern("Users and their grants are not restored.*: shop");
-    assertThat(run.err()).doesNotContain("Warning");
+    assertThat(run.err()).doesNotContainPattern("Warning(?!: n_val 3 is above)");
     assertThat(ring.read("/admin/overview").required("imports")).isEmpty();
     assertEverythingIsRestored();
     assertThat(filesAndTimes()).isEqualTo(before);

@@ -22,7 +22,7 @@ import java.util.Set;
  *    └───┴─────────restart: a larger cluster exists────────────────────┘
  * </pre>
  *
- * <p>Each way to Inside passes {@link Admitted}, also a join that succeeds after its timeout.
+ * <p>A join that succeeds after its timeout reaches Inside through {@link Admitted}.
  *
  * <p>There are no seed nodes. A seed node that restarts during a network partition would create a
  * second cluster, and the two could never merge. Two clusters can still arise when a majority
@@ -58,6 +58,14 @@ public sealed interface Bootstrap {
       long nowMillis) {
     boolean isMember() {
       return !members.isEmpty();
+    }
+
+    /** The id that another member of this node's cluster tells. */
+    Optional<String> idOfOwnCluster() {
+      return answers.stream()
+          .filter(peer -> peer.isInCluster() && members.contains(peer.address()))
+          .map(ProbeAnswer::clusterId)
+          .findFirst();
     }
 
     /**
@@ -152,7 +160,9 @@ public sealed interface Bootstrap {
 
     @Override
     public Step<Bootstrap, Effect> onProbes(ProbeResults results) {
-      if (results.isMember()) return new Admitted(self, 0).onProbes(results);
+      // A peer can join before the next round of the creator, and then both would wait for the id.
+      if (results.isMember())
+        return Step.to(new Inside(self, results.idOfOwnCluster().orElse(clusterId), 0));
       long took = results.nowMillis() - sinceMillis;
       long timeout = self.joinTimeout().toMillis();
       // After a restart, the actor system has another port.
@@ -175,9 +185,8 @@ public sealed interface Bootstrap {
     @Override
     public Step<Bootstrap, Effect> onProbes(ProbeResults results) {
       if (results.members().size() == 1) return Step.to(new Inside(self, self.freshClusterId(), 0));
-      for (ProbeAnswer peer : results.answers())
-        if (peer.isInCluster() && results.members().contains(peer.address()))
-          return Step.to(new Inside(self, peer.clusterId(), 0));
+      Optional<String> told = results.idOfOwnCluster();
+      if (told.isPresent()) return Step.to(new Inside(self, told.get(), 0));
       return rounds < ROUNDS_BEFORE_RESTART
           ? Step.to(new Admitted(self, rounds + 1))
           : Step.to(outside(self), new RestartActorSystem());

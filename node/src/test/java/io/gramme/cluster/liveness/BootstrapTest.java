@@ -159,6 +159,13 @@ class BootstrapTest {
   }
 
   @Test
+  void keepsItsIdIfAPeerJoinsBeforeItsNextRound() {
+    sees(false, 0, alone(BOB), alone(CAT));
+    sees(true, 2, alone(BOB), alone(CAT));
+    assertThat(step.next()).isEqualTo(inside("fresh-" + ANN));
+  }
+
+  @Test
   void keepsTheClusterThatItHasCreatedLate() {
     sees(true, 1, alone(BOB));
     assertThat(step.next()).isEqualTo(inside("fresh-" + ANN));
