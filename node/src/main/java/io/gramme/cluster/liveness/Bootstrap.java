@@ -68,6 +68,15 @@ public sealed interface Bootstrap {
           .findFirst();
     }
 
+    /** Whether all other members of this node's cluster answer, and have higher ids. */
+    boolean isLowestOfOwnCluster(NodeId self) {
+      long higher =
+          answers.stream()
+              .filter(peer -> members.contains(peer.address()) && self.compareTo(peer.id()) < 0)
+              .count();
+      return higher == members.size() - 1;
+    }
+
     /**
      * Whether a cluster still has a member with this node's address, from an earlier start. The
      * cluster removes it when all its members are reachable, which can take days.
@@ -174,7 +183,7 @@ public sealed interface Bootstrap {
 
   /**
    * In a cluster whose id is unknown. Pekko accepts the response to any earlier join, however late,
-   * so only another member can tell the id. A node that is the only member has created its cluster.
+   * so only another member can tell the id. If none has one, the lowest member gives its own.
    *
    * @param rounds the number of rounds in which no member has told it
    */
@@ -184,9 +193,10 @@ public sealed interface Bootstrap {
 
     @Override
     public Step<Bootstrap, Effect> onProbes(ProbeResults results) {
-      if (results.members().size() == 1) return Step.to(new Inside(self, self.freshClusterId(), 0));
       Optional<String> told = results.idOfOwnCluster();
       if (told.isPresent()) return Step.to(new Inside(self, told.get(), 0));
+      if (results.isLowestOfOwnCluster(self.self()))
+        return Step.to(new Inside(self, self.freshClusterId(), 0));
       return rounds < ROUNDS_BEFORE_RESTART
           ? Step.to(new Admitted(self, rounds + 1))
           : Step.to(outside(self), new RestartActorSystem());

@@ -172,6 +172,14 @@ class BootstrapTest {
   }
 
   @Test
+  void lowestMemberGivesTheIdIfAllJoinsHaveTimedOut() {
+    sees(true, 3, alone(BOB));
+    assertThat(step.next().clusterId()).as("cat may know the id").isEmpty();
+    sees(true, 3, alone(BOB), alone(CAT));
+    assertThat(step.next()).isEqualTo(inside("fresh-" + ANN));
+  }
+
+  @Test
   void restartsIfNoMemberTellsTheId() {
     for (int i = 0; i < Bootstrap.Admitted.ROUNDS_BEFORE_RESTART; i++) sees(true, 2, alone(CAT));
     assertThat(step.effects()).isEmpty();
