@@ -38,6 +38,8 @@ public final class Compactor extends AbstractBehavior<Compactor.Command> {
 
   private record StepPrepared(OptionalLong bytes) implements Command {}
 
+  private record StepFailed() implements Command {}
+
   private record SliceAnswered(Admission.Answer answer) implements Command {}
 
   /**
@@ -79,6 +81,7 @@ public final class Compactor extends AbstractBehavior<Compactor.Command> {
     return newReceiveBuilder()
         .onMessage(PauseEnded.class, this::onPauseEnded)
         .onMessage(StepPrepared.class, this::onStepPrepared)
+        .onMessage(StepFailed.class, this::onStepFailed)
         .onMessage(SliceAnswered.class, this::onSliceAnswered)
         .build();
   }
@@ -92,6 +95,12 @@ public final class Compactor extends AbstractBehavior<Compactor.Command> {
     if (message.bytes().isEmpty()) return pause();
     unpaidBytes = message.bytes().getAsLong();
     return askForSlice();
+  }
+
+  /** The work stays due, so compactions that keep failing show as a backlog. */
+  private Behavior<Command> onStepFailed(StepFailed message) {
+    dependencies.isBehind().accept(true);
+    return pause();
   }
 
   private Behavior<Command> onSliceAnswered(SliceAnswered message) {
@@ -117,7 +126,7 @@ public final class Compactor extends AbstractBehavior<Compactor.Command> {
             (bytes, failure) -> {
               if (failure == null) return new StepPrepared(bytes);
               getContext().getLog().error("A compaction failed. The node tries again", failure);
-              return new StepPrepared(OptionalLong.empty());
+              return new StepFailed();
             });
     return this;
   }
