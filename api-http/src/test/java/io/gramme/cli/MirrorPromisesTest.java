@@ -13,6 +13,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a successful mirror promises, after events that no feed names. */
 @Tag("ports")
@@ -94,14 +96,16 @@ class MirrorPromisesTest {
     assertThat(target.get(key).status()).isEqualTo(404);
   }
 
-  @Test
-  void copiesSingleReplicasAgainAfterTheTargetHasLostADisk() throws Exception {
-    start(3, "'n_val':1");
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void comparesAllKeysAgainAfterTheTargetHasLostADisk(int replicas) throws Exception {
+    start(3, "'n_val':" + replicas);
     for (int key = 0; key < 30; key++) source.change(put(ORDERS + "/keys/k" + key, "1"));
     pair.once();
     target.loseDisk(2);
     CommandRun run = pair.run("--once");
     assertThat(run.exit()).as("%s", run).isZero();
+    assertThat(run.err()).contains("Comparing all keys again");
     pair.assertEqualExports();
   }
 

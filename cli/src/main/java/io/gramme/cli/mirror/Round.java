@@ -1,6 +1,5 @@
 package io.gramme.cli.mirror;
 
-import com.google.common.collect.Sets;
 import io.gramme.cli.importing.Counts;
 import io.gramme.cli.importing.FollowingCopy;
 import io.gramme.cli.importing.Outcome;
@@ -12,12 +11,11 @@ import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.setup.RingSchema;
+import io.gramme.cli.setup.Schema;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
-import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.model.Bucket;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -121,29 +119,15 @@ final class Round {
   }
 
   /**
-   * A majority of the replicas has stored each write. If the target has lost so many disks, no feed
-   * names the missing keys. Returns whether a bucket is affected.
+   * No feed names the keys that the target has lost with a disk. That can happen with any number of
+   * replicas, because the next loss can precede the repair. Returns whether a bucket is affected.
    */
   private boolean listAgainAfterLoss(Set<String> directories) {
-    int lost = Sets.difference(link.folder().progress().directories(), directories).size();
-    if (lost == 0) return false;
-    RingSchema target = RingSchema.read(link.target().session());
-    List<Bucket> affected =
-        places.keySet().stream()
-            .filter(
-                bucket ->
-                    target.of(Scope.of(bucket)).map(BucketProperties::replicas).orElse(1)
-                        < 2 * lost)
-            .toList();
-    for (Bucket bucket : affected) {
-      places.put(bucket, places.get(bucket).unlisted());
-      link.console()
-          .errorLine(
-              "The target has lost a disk or a member. Comparing the "
-                  + RingProperties.nameOf(Scope.of(bucket))
-                  + " again.");
-    }
-    return !affected.isEmpty();
+    if (places.isEmpty() || directories.containsAll(link.folder().progress().directories()))
+      return false;
+    places.replaceAll((bucket, place) -> place.unlisted());
+    link.console().errorLine("The target has lost a disk or a member. Comparing all keys again.");
+    return true;
   }
 
   private MirrorKeys checkTarget() {
@@ -195,8 +179,7 @@ final class Round {
   }
 
   private Map<Scope, String> rejections() {
-    Map<Scope, String> reasons =
-        new TreeMap<>(Comparator.comparing(Scope::type).thenComparing(Scope::bucket));
+    Map<Scope, String> reasons = new TreeMap<>(Schema.ORDER);
     for (BucketRound each : buckets)
       if (each.rejection().isPresent() && places.containsKey(each.bucket()))
         reasons.put(

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 public record Schema(Map<Scope, Map<String, Object>> properties, boolean isExact) {
 
   /** Each type is followed by its buckets. */
-  static final Comparator<Scope> ORDER =
+  public static final Comparator<Scope> ORDER =
       Comparator.comparing(Scope::type).thenComparing(Scope::bucket);
 
   public Schema {
