@@ -13,6 +13,8 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An executor whose idle threads wait for sockets themselves (the reactor pattern, Schmidt 1995). A
@@ -47,6 +49,7 @@ public final class Reactor extends AbstractExecutorService {
   /** The longest time for which a task or the poller waits while a thread is idle. */
   private static final Duration HELP_EVERY = Duration.ofMillis(3);
 
+  private static final Logger LOG = LoggerFactory.getLogger(Reactor.class);
   private static final ThreadLocal<Worker> CURRENT = new ThreadLocal<>();
 
   private final ConcurrentLinkedQueue<Runnable> tasks = new ConcurrentLinkedQueue<>();
@@ -244,7 +247,16 @@ public final class Reactor extends AbstractExecutorService {
       try {
         task.run();
       } catch (Throwable e) {
-        thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
+        report(e);
+      }
+    }
+
+    /** Pekko's handler fails on some errors without a message. No other thread may be left. */
+    private void report(Throwable failure) {
+      try {
+        thread.getUncaughtExceptionHandler().uncaughtException(thread, failure);
+      } catch (RuntimeException ofHandler) {
+        LOG.error("A task of the actor threads failed", failure);
       }
     }
 

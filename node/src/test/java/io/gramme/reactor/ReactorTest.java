@@ -43,6 +43,23 @@ class ReactorTest {
     await().pollDelay(Duration.ZERO).until(() -> threads.stream().noneMatch(Thread::isAlive));
   }
 
+  @Test
+  void survivesAHandlerThatFails() throws Exception {
+    reactor =
+        new Reactor(
+            1,
+            task -> {
+              Thread thread = new Thread(task);
+              thread.setUncaughtExceptionHandler((any, failure) -> failure.getMessage().strip());
+              return thread;
+            });
+    reactor.execute(
+        () -> {
+          throw new IncompatibleClassChangeError();
+        });
+    assertThat(reactor.submit(() -> true).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+  }
+
   /**
    * The sockets are ready whenever tasks arrive, so a thread often wakes up just before its
    * interrupt.
