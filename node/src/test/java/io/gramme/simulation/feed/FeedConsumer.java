@@ -208,8 +208,12 @@ final class FeedConsumer {
     boolean hasTrimmed = world.hasHappened(Event.TRIMMED_LOGS);
     if (outlastsReaping || hasTrimmed) lost.addAll(lostLogs.joinedSince(proof.ring()));
     long commits = world.members.latestRing().version().epoch() - proof.ring().version().epoch();
+    // The entries of a clock that is behind look old after its correction.
+    boolean hasWrongTimes = world.hasHappened(Event.STARTS_WITH_WRONG_CLOCK);
     return switch (gone.cause()) {
-      case TRIMMED -> outlastsRetention || hasTrimmed && lostLogs.hasReturnedSince(proof.ring());
+      case TRIMMED ->
+          outlastsRetention
+              || hasTrimmed && (hasWrongTimes || lostLogs.hasReturnedSince(proof.ring()));
       case LOST_LOGS -> wasOff || lost.size() >= lostLogs.majority();
       case RING_HISTORY -> outlastsReaping && commits > 1;
       case TURNED_OFF -> wasOff;
