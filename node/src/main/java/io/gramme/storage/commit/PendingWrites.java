@@ -4,12 +4,13 @@ import io.gramme.core.model.Blob;
 import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.Engine.EntryVisitor;
 import io.gramme.storage.engine.EntryChange;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The writes that have not reached the engine, and reads that include them.
@@ -26,8 +27,12 @@ final class PendingWrites {
     }
   }
 
+  /** A scan passes the whole table of the map, which never shrinks. A larger one is replaced. */
+  private static final int MAX_KEPT_SIZE = 1_024;
+
   private final Engine engine;
-  private final ConcurrentSkipListMap<Blob, Pending> latest = new ConcurrentSkipListMap<>();
+  private volatile Map<Blob, Pending> latest = new ConcurrentHashMap<>();
+  private int maxSize;
 
   PendingWrites(Engine engine) {
     this.engine = engine;
@@ -37,6 +42,7 @@ final class PendingWrites {
     for (EntryChange change : changes) {
       latest.put(Blob.wrap(change.key()), new Pending(number, change));
     }
+    maxSize = Math.max(maxSize, latest.size());
   }
 
   /**
@@ -46,6 +52,10 @@ final class PendingWrites {
   void remove(long number, List<EntryChange> changes) {
     for (EntryChange change : changes) {
       latest.remove(Blob.wrap(change.key()), new Pending(number, change));
+    }
+    if (maxSize > MAX_KEPT_SIZE && latest.isEmpty()) {
+      latest = new ConcurrentHashMap<>();
+      maxSize = 0;
     }
   }
 
@@ -63,7 +73,12 @@ final class PendingWrites {
   void scan(byte[] from, byte[] to, boolean isBackward, EntryVisitor visitor) {
     Comparator<Blob> order = isBackward ? Comparator.reverseOrder() : Comparator.naturalOrder();
     TreeMap<Blob, Pending> waiting = new TreeMap<>(order);
-    latest.subMap(Blob.wrap(from), Blob.wrap(to)).forEach(waiting::put);
+    if (!latest.isEmpty())
+      latest.forEach(
+          (key, pending) -> {
+            if (Arrays.compareUnsigned(key.bytes(), from) >= 0
+                && Arrays.compareUnsigned(key.bytes(), to) < 0) waiting.put(key, pending);
+          });
     Merge merge = new Merge(waiting, visitor);
     if (isBackward) engine.scanBackward(from, to, merge);
     else engine.scan(from, to, merge);

@@ -2,6 +2,7 @@ package io.gramme.storage.engine;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.List;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
@@ -21,10 +22,14 @@ final class RocksBatch {
   /** A larger batch is not copied in the heap. */
   private static final int MAX_COPIED_BYTES = 2 << 20;
 
+  /** The memory table inserts neighbours faster. That outweighs the sort above this size. */
+  private static final int MAX_UNSORTED = 64;
+
   private RocksBatch() {}
 
   /** A batch with the changes, which the caller closes. */
-  static WriteBatch of(List<EntryChange> changes) throws RocksDBException {
+  static WriteBatch of(List<EntryChange> given) throws RocksDBException {
+    List<EntryChange> changes = given.size() > MAX_UNSORTED ? sorted(given) : given;
     int size = HEADER_BYTES;
     for (EntryChange change : changes) {
       size += 1 + sizeOf(change.key());
@@ -38,6 +43,13 @@ final class RocksBatch {
       if (change instanceof EntryChange.Put put) append(put.value(), batch);
     }
     return new WriteBatch(batch.array());
+  }
+
+  /** The sort is stable, so the last change of a key stays the last. */
+  private static List<EntryChange> sorted(List<EntryChange> changes) {
+    EntryChange[] all = changes.toArray(EntryChange[]::new);
+    Arrays.sort(all, (one, other) -> Arrays.compareUnsigned(one.key(), other.key()));
+    return Arrays.asList(all);
   }
 
   private static WriteBatch changeByChange(List<EntryChange> changes) throws RocksDBException {

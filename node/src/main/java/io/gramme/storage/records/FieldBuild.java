@@ -11,7 +11,7 @@ import java.util.Set;
 
 /**
  * The build of the changed indexes of one type or bucket on a node. A {@link TermPurge} deletes
- * their wrong entries, and then each partition adds the missing ones. Writes follow the new
+ * their wrong entries, and then each partition writes their right ones. Writes follow the new
  * declarations meanwhile. One thread at a time runs a slice, and holds no lock of a store.
  */
 final class FieldBuild {
@@ -61,7 +61,8 @@ final class FieldBuild {
       position =
           terms
               .store(partition)
-              .addTerms(new KeyRange(position.orElse(records.from()), records.to()), limit);
+              .addTerms(
+                  new KeyRange(position.orElse(records.from()), records.to()), indexes, limit);
       if (position.isPresent()) return false;
       partition = partition + 1;
     }

@@ -1,5 +1,6 @@
 package io.gramme.storage.records;
 
+import io.gramme.core.index.IndexName;
 import io.gramme.core.model.Blob;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.entries.EntryKind;
@@ -8,6 +9,7 @@ import io.gramme.storage.files.StorageFailedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
@@ -77,12 +79,20 @@ final class IndexBuildSlice {
   }
 
   /**
-   * Runs a slice that only adds the missing entries of some records. Throws like {@link #run}.
+   * Runs a slice that only writes the entries of some records in some indexes. Throws like {@link
+   * #run}.
    *
    * @return the key of the first record that is not checked; empty at the end of the range
    */
-  Optional<Blob> addTerms(KeyRange records) {
-    scan(new Position(EntryKind.RECORD, records.from()), records.to().bytes(), this::checkRecord);
+  Optional<Blob> addTerms(KeyRange records, Set<IndexName> indexes) {
+    scan(
+        new Position(EntryKind.RECORD, records.from()),
+        records.to().bytes(),
+        (key, value) ->
+            check.addRecord(
+                PartitionEntries.decodedKey(key),
+                PartitionEntries.decodedRecord(key, value),
+                indexes));
     flush();
     return next.map(Position::from);
   }

@@ -1,6 +1,7 @@
 package io.gramme.storage.records;
 
 import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.index.IndexName;
 import io.gramme.core.index.IndexTerm;
 import io.gramme.core.merkle.Branch;
 import io.gramme.core.merkle.LeafEntry;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -380,8 +382,8 @@ public final class Store {
   }
 
   /** See {@link IndexBuildSlice#addTerms}. Any thread can call it. */
-  synchronized Optional<Blob> addTerms(KeyRange records, int limit) {
-    return reading(() -> new IndexBuildSlice(entries, terms, limit).addTerms(records));
+  synchronized Optional<Blob> addTerms(KeyRange records, Set<IndexName> names, int limit) {
+    return reading(() -> new IndexBuildSlice(entries, terms, limit).addTerms(records, names));
   }
 
   /** Returns when the writer has the write that is in progress. */
