@@ -82,7 +82,7 @@ final class DecodedText extends Reader {
       readBytes();
       result = decoder.decode(bytes, characters, isAtEnd);
     }
-    lines.add(characters.flip());
+    lines.add(characters.array(), characters.flip().limit());
     if (result.isError()) throw new InvalidFileException(file, lines.line(), invalidByte());
   }
 

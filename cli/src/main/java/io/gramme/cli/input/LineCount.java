@@ -11,9 +11,10 @@ final class LineCount {
     return line;
   }
 
-  void add(CharSequence text) {
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
+  /** Adds the first characters of an array. */
+  void add(char[] text, int length) {
+    for (int i = 0; i < length; i++) {
+      char c = text[i];
       if (c == '\r' || c == '\n' && previous != '\r') line++;
       previous = c;
     }
@@ -23,7 +24,7 @@ final class LineCount {
   static long breaksIn(String text) {
     if (text.indexOf('\n') < 0 && text.indexOf('\r') < 0) return 0;
     LineCount count = new LineCount();
-    count.add(text);
+    count.add(text.toCharArray(), text.length());
     return count.line - 1;
   }
 }

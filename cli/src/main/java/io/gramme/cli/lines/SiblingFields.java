@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.POJONode;
 import com.fasterxml.jackson.databind.util.RawValue;
-import com.google.common.base.CharMatcher;
 import com.google.common.base.Utf8;
 import com.google.common.collect.Sets;
 import io.gramme.cli.input.JsonObjects;
@@ -55,8 +54,6 @@ final class SiblingFields {
   private static final int MAX_DEPTH = 100;
 
   private static final Pattern JSON_TYPE = Pattern.compile("(?is)[^;]*[/+]json\\s*(;.*)?");
-  private static final CharMatcher BINARY =
-      CharMatcher.inRange('\0', '\037').and(CharMatcher.noneOf("\t\r\n")).precomputed();
 
   private SiblingFields() {}
 
@@ -87,16 +84,18 @@ final class SiblingFields {
 
   private static void writeData(Value value, ObjectNode fields) {
     byte[] bytes = value.data().bytes();
-    Optional<String> text =
-        Optional.of(value.data())
-            .filter(data -> Utf8.isWellFormed(bytes))
-            .map(Blob::text)
-            .filter(BINARY::matchesNoneOf);
+    Optional<String> text = Optional.of(value.data()).filter(data -> isText(bytes)).map(Blob::text);
     if (text.isEmpty())
       fields.put(VALUE_ENCODING, BASE64).put(VALUE, Base64.getEncoder().encodeToString(bytes));
     else if (JSON_TYPE.matcher(value.contentType()).matches() && isEmbeddable(text.get()))
       fields.put(VALUE_ENCODING, JSON).putRawValue(VALUE, new RawValue(text.get()));
     else fields.put(VALUE_ENCODING, TEXT).put(VALUE, text.get());
+  }
+
+  /** Whether the bytes are UTF-8 without control characters, apart from tabs and line ends. */
+  private static boolean isText(byte[] bytes) {
+    for (byte b : bytes) if (b >= 0 && b < ' ' && b != '\t' && b != '\r' && b != '\n') return false;
+    return Utf8.isWellFormed(bytes);
   }
 
   /** Whether the text is one object or array on one line, without spaces around it. */
