@@ -11,6 +11,11 @@
   <artifactId>gramme-api-http</artifactId>
   <name>Gramme HTTP front end</name>
 
+  <properties>
+    <!-- scripts/dev-cluster needs only the directory of the distribution. -->
+    <tarball.skip>false</tarball.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.gramme</groupId>
@@ -144,6 +149,12 @@
       </plugin>
       <plugin>
         <artifactId>maven-assembly-plugin</artifactId>
+        <configuration>
+          <finalName>gramme-${project.version}</finalName>
+          <appendAssemblyId>false</appendAssemblyId>
+          <attach>false</attach>
+          <tarLongFileMode>posix</tarLongFileMode>
+        </configuration>
         <executions>
           <execution>
             <id>distribution</id>
@@ -154,12 +165,20 @@
             <configuration>
               <descriptors>
                 <descriptor>src/assembly/dir.xml</descriptor>
+              </descriptors>
+            </configuration>
+          </execution>
+          <execution>
+            <id>tarball</id>
+            <phase>package</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <configuration>
+              <skipAssembly>${tarball.skip}</skipAssembly>
+              <descriptors>
                 <descriptor>src/assembly/tar.xml</descriptor>
               </descriptors>
-              <finalName>gramme-${project.version}</finalName>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-              <tarLongFileMode>posix</tarLongFileMode>
             </configuration>
           </execution>
         </executions>

@@ -49,7 +49,18 @@ find_running_nodes() {
   done
 }
 
-# Does the same, and exits if no node runs, or one is not ready.
+# Warns before a measurement if scripts/demo has started one of the nodes in targets.
+warn_of_demo_nodes() {
+  local target
+  for target in ${targets[@]+"${targets[@]}"}; do
+    [ "$(property_of "${target#*@}" gramme-demo)" = true ] || continue
+    complain "Warning: the nodes of scripts/demo run without the optimizing compiler, at less than half of their speed."
+    complain "For true figures, start them again: scripts/dev-cluster stop && scripts/dev-cluster start"
+    return
+  done
+}
+
+# Finds the running nodes for a measurement, and exits if none runs, or one is not ready.
 require_running_nodes() {
   local target
   require_curl
@@ -58,6 +69,7 @@ require_running_nodes() {
   for target in "${targets[@]}"; do
     is_ready "${target%@*}" || die "${target%@*} is not ready: $(reasons "${target%@*}")"
   done
+  warn_of_demo_nodes
 }
 
 # Exports the ready nodes in GRAMME_DEV_NODES, and their ports of Protocol Buffers in GRAMME_DEV_PB_NODES. These are the

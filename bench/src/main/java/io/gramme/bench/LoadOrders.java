@@ -7,9 +7,13 @@ import io.gramme.bench.options.NodeList;
 import io.gramme.bench.orders.Cart;
 import io.gramme.bench.orders.Invoice;
 import io.gramme.bench.orders.Invoices;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -44,6 +48,12 @@ public final class LoadOrders implements Callable<Integer> {
 
   @Option(names = "--limit", paramLabel = "N", description = "load only the first N invoices")
   private int limit = Integer.MAX_VALUE;
+
+  @Option(
+      names = "--others",
+      paramLabel = "FILE",
+      description = "write the invoices beyond --limit as JSON Lines, for an import")
+  private Optional<Path> others = Optional.empty();
 
   @Option(
       names = "--concurrency",
@@ -97,7 +107,8 @@ public final class LoadOrders implements Callable<Integer> {
       audit = new Audit(shop, carts, everything.carts(), mismatches);
     }
 
-    int load() throws InterruptedException {
+    int load() throws CannotStartException, InterruptedException {
+      if (others.isPresent()) writeOthers(others.get());
       out.printf(
           "%d invoices, %d carts, nodes %s%n", invoices.size(), carts.size(), clients.nodes());
       long began = System.nanoTime();
@@ -117,6 +128,15 @@ public final class LoadOrders implements Callable<Integer> {
             customer -> audit.checkCart(node, customer));
       }
       return report(loading, since(began));
+    }
+
+    private void writeOthers(Path file) throws CannotStartException {
+      try {
+        Files.write(
+            file, everything.all().stream().skip(invoices.size()).map(Invoice::json).toList());
+      } catch (IOException e) {
+        throw new CannotStartException(file + " cannot be written: " + e);
+      }
     }
 
     private int report(Duration loading, Duration reading) {
