@@ -167,6 +167,7 @@ record FrontEnd(
             settings,
             new Services(
                 nodeServices.keyValue(),
+                nodeServices.bulk(),
                 nodeServices.listing(),
                 nodeServices.queries(),
                 nodeServices.indexBuilds(),

@@ -117,6 +117,7 @@ class PermissionsOfRoutesTest {
           Map.entry("/buckets/b/index/$bucket/_?values=TRUE", "index,get"),
           Map.entry("/buckets/b/indexes", "get_bucket set_bucket"),
           Map.entry("/buckets/b/records", "get"),
+          Map.entry("/buckets/b/ranges", "index,get index,get,delete"),
           Map.entry("/buckets/b/keys", "list_keys put"),
           Map.entry("/types/default/buckets/b/datatypes", "list_keys put"),
           Map.entry("/riak/b?props=false", "list_keys set_bucket put set_bucket"),

@@ -117,6 +117,7 @@ final class RunningServer implements AutoCloseable {
   private Services services(HttpSettings settings, Metrics metrics) {
     return new Services(
         store,
+        new NoBulk(),
         listing,
         queries,
         (bucket, index, declared) ->

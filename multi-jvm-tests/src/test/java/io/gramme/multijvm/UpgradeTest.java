@@ -1,5 +1,7 @@
 package io.gramme.multijvm;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +33,7 @@ class UpgradeTest extends UpgradeAndReturn {
     RenewedKey.assertRenewalReadBy(first.client());
     RedisKeys.createType(first.client());
     RedisKeys.assertCountedBeside(redisOfFirst(), second.client(), 10);
+    assertThat(rangeStatusAt(first)).as("released replicas read no ranges").isEqualTo(409);
     RedisKeys.assertCountedByAll(JVMS.all());
   }
 
@@ -38,11 +41,16 @@ class UpgradeTest extends UpgradeAndReturn {
   void checkWithAllUpgraded() {
     RenewedKey.assertRenewedBy(first.client());
     RedisKeys.assertCountedByAll(JVMS.all());
+    Waiting.that("a quorum reads ranges").until(() -> rangeStatusAt(first) == 200);
     Waiting.that("all members have one identity")
         .until(
             () ->
                 !ringIdAt(first).isEmpty()
                     && JVMS.all().stream().map(UpgradeTest::ringIdAt).distinct().count() == 1);
+  }
+
+  private static int rangeStatusAt(NodeProcess node) {
+    return node.client().send(node.client().request("/buckets/any/ranges?partition=0")).status();
   }
 
   private static String ringIdAt(NodeProcess node) {

@@ -6,6 +6,7 @@ import io.gramme.service.NodeView;
 import io.gramme.service.ProtobufPort;
 import io.gramme.service.backup.BackupService;
 import io.gramme.service.backup.Backups;
+import io.gramme.service.bulk.BulkRecords;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.data.KeyValue;
 import io.gramme.service.feed.Feeds;
@@ -58,6 +59,7 @@ public final class NodeServices {
   private final MetricSource metrics;
   private final PauseMonitor pauses;
   private final BackupService backups;
+  private final BulkRecords bulk;
   private final ClientReport clients;
   private final OverviewService overview;
   private final NodeLevels nodeLevels;
@@ -83,6 +85,7 @@ public final class NodeServices {
     access = services.access();
     nodeLevels = services.nodeLevels();
     backups = services.backups(backup);
+    bulk = services.bulk(backups);
     admin = services.admin();
     clients = services.clients();
     NodeReport report = services.report(admin, clients, backups);
@@ -174,6 +177,10 @@ public final class NodeServices {
 
   public MetricSource metrics() {
     return metrics;
+  }
+
+  public BulkRecords bulk() {
+    return bulk;
   }
 
   public Backups backups() {

@@ -13,6 +13,8 @@ import io.gramme.service.backup.BackupService;
 import io.gramme.service.backup.Backups;
 import io.gramme.service.backup.ConditionalWrites;
 import io.gramme.service.backup.RecordImport;
+import io.gramme.service.bulk.BulkRecords;
+import io.gramme.service.bulk.CoordinatedBulk;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.data.CoordinatedKeyValue;
 import io.gramme.service.data.GossipedBuckets;
@@ -192,6 +194,10 @@ final class ServiceFactory {
                 node.stats().history()::countImported,
                 system)
             ::take);
+  }
+
+  BulkRecords bulk(Backups imports) {
+    return new CoordinatedBulk(directory.nodeId(), view, actors.coordinators(), imports);
   }
 
   Admin admin() {

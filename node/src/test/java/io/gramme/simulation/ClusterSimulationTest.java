@@ -2,6 +2,7 @@ package io.gramme.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.simulation.bulk.BulkFaults;
 import io.gramme.simulation.consensus.ConsensusEvent;
 import io.gramme.simulation.consensus.ConsistentClients;
 import io.gramme.simulation.feed.FeedClients;
@@ -151,6 +152,12 @@ class ClusterSimulationTest {
   @Tag("cluster")
   void detectsPlantedFault(PlantedFault fault) {
     assertDetected(fault, SEARCH_FROM.getOrDefault(fault, 1), ValueFault.of(fault).pattern());
+  }
+
+  @Test
+  @Tag("cluster")
+  void detectsPlantedFaultsOfBulkWork() {
+    BulkFaults.ALL.forEach((fault, pattern) -> assertDetected(fault, 1, pattern));
   }
 
   /** Shows that each check of I8 detects copies that do not know each other. */

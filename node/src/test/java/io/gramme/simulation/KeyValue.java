@@ -2,6 +2,7 @@ package io.gramme.simulation;
 
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Payload;
 import io.gramme.core.patch.ChangeTime;
@@ -20,10 +21,14 @@ import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.request.coordination.WritePlan;
 import io.gramme.request.coordination.running.Coordinators;
 import io.gramme.request.coordination.running.RenewalCoordinator;
+import io.gramme.service.backup.BatchMerge;
+import io.gramme.service.backup.RecordBatch;
+import io.gramme.service.bulk.BulkReads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Plans the reads and writes of a process with the real {@link RequestPlanner}, and starts them. A
@@ -97,6 +102,30 @@ public record KeyValue(NodeProcess process) {
             timeout,
             io.gramme.request.coordination.Trace.NONE,
             once(plan.write().key(), callback)));
+  }
+
+  /** Starts a read of many keys, unless the node has left or its time is disputed. */
+  public void bulk(Bucket bucket, Function<BulkReads, Coordinators.Run> request) {
+    Machine machine = process.machine;
+    if (!machine.isParticipant()) return;
+    var situation =
+        new BulkReads.Situation(
+            machine.ring(),
+            machine.catalog(),
+            process.repair.sessions.raised(),
+            process.world.random.shuffled(machine.ring().participants()),
+            process.node.clock().time());
+    BulkReads.of(situation, bucket).map(request).ifPresent(process.requests::run);
+  }
+
+  /** Merges a batch as an import does. The callback receives whether it has a quorum. */
+  public void merge(
+      Bucket bucket, RecordBatch batch, Duration timeout, Consumer<Boolean> callback) {
+    Machine machine = process.machine;
+    if (!machine.isParticipant()) return;
+    var merge = new BatchMerge(batch, machine.ring(), machine.catalog().of(bucket).orElseThrow());
+    process.requests.run(
+        merge.request(timeout, it -> process.enqueue(() -> process.hints.receive(it)), callback));
   }
 
   /** Submits an operation on a consistent key. */

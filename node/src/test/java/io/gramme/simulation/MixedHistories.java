@@ -1,5 +1,9 @@
 package io.gramme.simulation;
 
+import com.google.common.collect.Sets;
+import io.gramme.simulation.bulk.BulkClients;
+import io.gramme.simulation.bulk.BulkEvent;
+import io.gramme.simulation.bulk.BulkFaults;
 import io.gramme.simulation.consensus.ChangeClients;
 import io.gramme.simulation.consensus.ConsensusEvent;
 import io.gramme.simulation.consensus.ConsistentClients;
@@ -15,6 +19,7 @@ import io.gramme.simulation.values.ValueFault;
 import io.gramme.simulation.values.ValueScenario;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +41,7 @@ record MixedHistories(int operations, int nodes) implements Histories {
     ValueScenario values = ValueScenario.of(scenario, operations);
     World world = World.of(scenario);
     if (fault == PlantedFault.RENEWAL_TAKES_NEW_TIME) return world.add(new SessionClients(world));
+    if (BulkFaults.ALL.containsKey(fault)) return world.add(new BulkClients(world));
     world.add(new ValueClients(world, values));
     if (fault == PlantedFault.NONE)
       world.add(
@@ -43,13 +49,14 @@ record MixedHistories(int operations, int nodes) implements Histories {
           new FeedClients(world),
           new SessionClients(world),
           new ChangeClients(world),
-          new ExpiringMaps(world));
+          new ExpiringMaps(world),
+          new BulkClients(world));
     return world;
   }
 
   @Override
   public Set<PlantedFault> faults() {
-    return ValueFault.all();
+    return Sets.union(ValueFault.all(), new TreeSet<>(BulkFaults.ALL.keySet()));
   }
 
   @Override
@@ -60,7 +67,8 @@ record MixedHistories(int operations, int nodes) implements Histories {
             SessionEvent.values(),
             ConsensusEvent.values(),
             FeedEvent.values(),
-            ExpiryEvent.values())
+            ExpiryEvent.values(),
+            BulkEvent.values())
         .flatMap(Stream::of)
         .toList();
   }

@@ -72,6 +72,12 @@ public enum PlantedFault {
   WRITE_MISSES_DECLARATION,
   /** The read of a batch counts a replica that it has not asked as one that agrees. */
   BATCH_COUNTS_UNASKED_REPLICA,
+  /** The read of an import takes the copy of its own node for that of each primary. */
+  BULK_READ_TRUSTS_OWN_REPLICA,
+  /** A range takes an unfinished response for the end of its partition. */
+  RANGE_PASSES_SHORTER_RESPONSE,
+  /** The tombstones of a range have the time at which they leave. */
+  RANGE_DELETE_TAKES_NEW_TIME,
   /** A read responds after R answers, whatever its token. */
   READ_IGNORES_TOKEN,
   /** The token of a write omits the client's earlier writes. */

@@ -15,11 +15,15 @@ import io.gramme.http.exchange.Response;
 import io.gramme.http.object.RefusalResponse;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.coordination.Refusal;
 import io.gramme.service.backup.RecordPage;
+import io.gramme.service.bulk.BulkRecords;
 import io.gramme.service.data.KeyValue;
 import io.gramme.service.data.KeyWindow;
 import io.gramme.service.status.Admin;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
@@ -32,14 +36,20 @@ public final class RecordsResource {
   /** A page ends with the record that reaches this size. */
   private static final long PAGE_BYTES = 1 << 20;
 
+  /** Fewer keys are usually large ones, which a bulk read would leave to their own reads. */
+  private static final int MIN_BULK_KEYS = 8;
+
   private final KeyValue store;
+  private final BulkRecords bulk;
   private final Admin admin;
   private final Limits limits;
   private final KeyWindows windows;
   private final ReadOptions options;
 
-  public RecordsResource(KeyValue store, Admin admin, Limits limits, KeyWindows windows) {
+  public RecordsResource(
+      KeyValue store, BulkRecords bulk, Admin admin, Limits limits, KeyWindows windows) {
     this.store = store.unmeasured();
+    this.bulk = bulk;
     this.admin = admin;
     this.limits = limits;
     this.windows = windows;
@@ -61,23 +71,38 @@ public final class RecordsResource {
       Blob names = request.query().base64("names").orElse(Blob.EMPTY);
       List<Key> keys = RecordPage.requestedKeys(path.toBucket(), names);
       long nowMillis = store.nowMillis();
-      return windows.run(
-          request,
-          new KeyWindow.Bounds(keys.size(), PAGE_BYTES, options.timeout()),
-          ByteBudget.LARGE_BYTES,
-          (place, timeout) ->
-              store.getState(keys.get(place), options.within(timeout)).thenApply(Read::new),
-          reads -> CompletableFuture.completedStage(page(reads, nowMillis)));
+      if (keys.size() < MIN_BULK_KEYS) return read(request, keys, Map.of(), nowMillis);
+      return new DeferredResponse.LaterAny(
+          bulk.read(keys).thenApply(agreed -> read(request, keys, agreed, nowMillis)));
     } catch (MalformedBytesException malformed) {
       return DeferredResponse.now(
           Response.text(400, "names is no list of keys: " + malformed.getMessage() + "\n"));
     }
   }
 
-  private record Read(ReadOutcome outcome) implements KeyWindow.Result {
+  /** Reads the keys that are not known yet one by one. */
+  private DeferredResponse read(
+      Request request, List<Key> keys, Map<Key, Siblings> known, long nowMillis) {
+    return windows.run(
+        request,
+        new KeyWindow.Bounds(keys.size(), PAGE_BYTES, options.timeout()),
+        ByteBudget.LARGE_BYTES,
+        (place, timeout) ->
+            known.containsKey(keys.get(place))
+                ? CompletableFuture.completedStage(
+                    new Read(known.get(keys.get(place)), Optional.empty()))
+                : store.getState(keys.get(place), options.within(timeout)).thenApply(Read::of),
+        reads -> CompletableFuture.completedStage(page(reads, nowMillis)));
+  }
 
-    Siblings siblings() {
-      return outcome instanceof ReadOutcome.Found found ? found.siblings() : Siblings.NONE;
+  private record Read(Siblings siblings, Optional<Refusal> refusal) implements KeyWindow.Result {
+
+    static Read of(ReadOutcome outcome) {
+      return new Read(
+          outcome instanceof ReadOutcome.Found found ? found.siblings() : Siblings.NONE,
+          outcome instanceof ReadOutcome.Refused refused
+              ? Optional.of(refused.why())
+              : Optional.empty());
     }
 
     @Override
@@ -87,14 +112,13 @@ public final class RecordsResource {
 
     @Override
     public boolean isLast() {
-      return outcome instanceof ReadOutcome.Refused;
+      return refusal.isPresent();
     }
   }
 
   private Response page(Queue<Read> reads, long nowMillis) {
     for (Read read : reads)
-      if (read.outcome() instanceof ReadOutcome.Refused refused)
-        return new RefusalResponse(refused.why()).response();
+      if (read.refusal().isPresent()) return new RefusalResponse(read.refusal().get()).response();
     List<Siblings> records = reads.stream().map(Read::siblings).toList();
     String ring = admin.self().ringRoot().orElse("");
     RecordPage page =

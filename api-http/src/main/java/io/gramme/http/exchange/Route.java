@@ -62,6 +62,8 @@ public sealed interface Route {
       DATATYPES,
       /** {@code .../records}. */
       RECORDS,
+      /** {@code .../ranges}. */
+      RANGES,
       /** {@code .../batch}. */
       BATCH,
       /** {@code .../indexes}. */
@@ -155,6 +157,7 @@ public sealed interface Route {
               : new Nothing(true);
       case "props" -> hasKey ? new Nothing(true) : new OfBucket(bucket, OfBucket.Part.PROPERTIES);
       case "records" -> hasKey ? new Nothing(true) : new OfBucket(bucket, OfBucket.Part.RECORDS);
+      case "ranges" -> hasKey ? new Nothing(true) : new OfBucket(bucket, OfBucket.Part.RANGES);
       case "batch" -> hasKey ? new Nothing(true) : new OfBucket(bucket, OfBucket.Part.BATCH);
       case "indexes" ->
           hasKey

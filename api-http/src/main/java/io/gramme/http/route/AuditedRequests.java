@@ -3,7 +3,7 @@ package io.gramme.http.route;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
 
-/** Records the requests that change the ring or its settings. Thread-safe. */
+/** Records the requests that change the ring or its settings, or delete ranges. Thread-safe. */
 public interface AuditedRequests {
 
   /**

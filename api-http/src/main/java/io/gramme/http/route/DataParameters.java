@@ -60,6 +60,7 @@ final class DataParameters {
       case BATCH, DATATYPES -> OF_KEYS.contains(name);
       case CHANGES -> OF_FEEDS.contains(name);
       case RECORDS -> name.equals("names");
+      case RANGES -> name.equals("partition") || name.equals("after");
       case INDEXES -> name.equals("quorum");
       case PROPERTIES, PERMISSIONS -> false;
     };

@@ -75,6 +75,10 @@ final class DataPermissions {
       // The body of a batch shows what each key needs.
       case BATCH, PERMISSIONS -> Requirement.ANY_USER;
       case RECORDS -> Requirement.of(on, Permission.GET);
+      case RANGES ->
+          head.isChange()
+              ? Requirement.of(on, Permission.INDEX, Permission.GET, Permission.DELETE)
+              : Requirement.of(on, Permission.INDEX, Permission.GET);
       case CHANGES -> Requirement.of(on, Permission.LIST_KEYS, Permission.GET);
       case KEYS, DATATYPES ->
           head.isChange() ? put(head, on) : Requirement.of(on, Permission.LIST_KEYS);

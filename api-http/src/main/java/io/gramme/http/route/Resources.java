@@ -79,7 +79,7 @@ public record Resources(
             limits,
             memory.responses()),
         new ChangesResource(services.feeds(), services.store()::nowMillis, limits),
-        new RecordsResource(services.store(), services.admin(), limits, windows),
+        new RecordsResource(services.store(), services.bulk(), services.admin(), limits, windows),
         new BatchResource(services.store(), windows, services.metrics().requests(), limits),
         properties,
         types,

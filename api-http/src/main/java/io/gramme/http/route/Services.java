@@ -4,6 +4,7 @@ import io.gramme.api.metrics.Metrics;
 import io.gramme.http.admin.SecurityServices;
 import io.gramme.http.admin.SettingsReload;
 import io.gramme.service.backup.Backups;
+import io.gramme.service.bulk.BulkRecords;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.data.KeyValue;
 import io.gramme.service.feed.Feeds;
@@ -18,6 +19,7 @@ import io.gramme.service.status.Admin;
  * The services of a node that its HTTP server uses.
  *
  * @param store single keys
+ * @param bulk many keys at once
  * @param listing lists of keys and buckets
  * @param queries index queries
  * @param indexBuilds the builds of declared indexes
@@ -32,6 +34,7 @@ import io.gramme.service.status.Admin;
  */
 public record Services(
     KeyValue store,
+    BulkRecords bulk,
     Listing listing,
     Queries queries,
     IndexBuilds indexBuilds,

@@ -3,6 +3,7 @@ package io.gramme.api.keys;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.WriteIdentity;
+import io.gramme.core.causality.YieldingDelete;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Value;
 import io.gramme.request.coordination.ReadOptions;
@@ -29,9 +30,6 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 public record KeyChange(
     KeyValue store, Key key, Optional<Context> own, ReadOptions reading, WriteOptions writing) {
-
-  /** More than a write usually travels, and than clocks may differ by default. */
-  private static final Duration OVERTAKING = Duration.ofSeconds(15);
 
   /**
    * What a client requires of a key.
@@ -90,19 +88,14 @@ public record KeyChange(
         : CompletableFuture.completedStage(new WriteOutcome.NothingToDelete());
   }
 
-  /**
-   * With last-write-wins, the tombstone gets an early and final time, so that it loses against the
-   * writes that the check has missed. The time of an old version would be too early: the grace
-   * period of a tombstone counts from its time.
-   */
+  /** With last-write-wins, the tombstone gets the final time of a {@link YieldingDelete}. */
   private WriteOptions yielding(ReadOutcome read, WriteOptions options) {
     boolean isLastWriteWins = store.allowsRenewedVersions(key);
     if (!isLastWriteWins || !(read instanceof ReadOutcome.Found found)) return options;
     HybridTime checked = found.siblings().latestTime();
     // Against a version that the client has not read, the time of its request decides.
     if (contextAfter(read).seen().latestTime().compareTo(checked) < 0) return options;
-    HybridTime time =
-        HybridTime.ofMillis(store.nowMillis() - OVERTAKING.toMillis()).atLeastAfter(checked);
+    HybridTime time = new YieldingDelete(found.siblings(), store.nowMillis()).time();
     return options.with(
         WriteIdentity.first(time, ThreadLocalRandom.current().nextLong()).correctedTo(time));
   }

@@ -114,7 +114,7 @@ final class Export {
     total
         .result()
         .ifPresentOrElse(
-            all -> meter.show("", done, Math.max(done, all), "keys"),
+            all -> meter.show("", done, Math.max(done, all), total.unit()),
             () -> console.progress(done + " keys"));
   }
 

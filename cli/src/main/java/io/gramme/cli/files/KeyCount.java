@@ -1,17 +1,21 @@
 package io.gramme.cli.files;
 
+import io.gramme.cli.records.RingRanges;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.core.model.Bucket;
-import io.gramme.core.model.Key;
-import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 
-/** Counts the keys beside an export, which then shows its remaining time. Thread-safe. */
+/**
+ * Counts the keys beside an export, which then shows its remaining time. It only estimates those of
+ * large buckets. Thread-safe.
+ */
 final class KeyCount implements AutoCloseable {
 
   private long counted;
   private volatile OptionalLong result = OptionalLong.empty();
+  private volatile boolean isEstimate;
   private volatile boolean isClosed;
 
   private KeyCount() {}
@@ -34,18 +38,28 @@ final class KeyCount implements AutoCloseable {
     return result;
   }
 
+  /** The unit of the result, for a progress bar. */
+  String unit() {
+    return isEstimate ? RingRanges.Size.UNIT : "keys";
+  }
+
   private void run(ExportedRing ring) {
     try {
-      for (Bucket bucket : ring.buckets()) ring.records().forEachKey(bucket, this::add);
+      for (Bucket bucket : ring.buckets()) {
+        Optional<Long> estimate = ring.records().ranges(bucket).size().map(RingRanges.Size::keys);
+        isEstimate |= estimate.isPresent();
+        estimate.ifPresentOrElse(
+            this::add, () -> ring.records().forEachKey(bucket, page -> add(page.size())));
+      }
       result = OptionalLong.of(counted);
     } catch (StoppedException | CancellationException ended) {
       // The export sends the same queries, and reports their failure.
     }
   }
 
-  private void add(List<Key> page) {
+  private void add(long keys) {
     if (isClosed) throw new CancellationException();
-    counted += page.size();
+    counted += keys;
   }
 
   @Override

@@ -16,6 +16,8 @@ import io.gramme.core.codec.PercentCode;
 import io.gramme.core.model.Excerpt;
 import io.gramme.core.model.Key;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 import org.apache.hc.core5.http.HttpStatus;
 
 /** The commands that count and delete all keys of a bucket. */
@@ -74,7 +76,6 @@ public final class BucketCommands {
       throw new IllegalArgumentException("--prefix and --reset-properties exclude each other");
     FailoverSession ring = new FailoverSession(session, false);
     Console console = session.console();
-    long total = keys(ring, bucket, parsed).count(Long.MAX_VALUE, console.meter());
     String subject =
         "the bucket "
             + bucket
@@ -84,28 +85,36 @@ public final class BucketCommands {
                 .option(PREFIX.name())
                 .map(it -> " with the prefix '" + new Excerpt(it) + "'")
                 .orElse("");
-    String question =
-        "Delete "
-            + keysText(total)
-            + " of "
-            + subject
-            + (parsed.has(RESET.name()) ? ", and reset its properties?" : "?");
-    if ((total > 0 || parsed.has(RESET.name()))
-        && !parsed.has(YES.name())
-        && !console.confirms(question))
+    LongSupplier count = () -> keys(ring, bucket, parsed).count(Long.MAX_VALUE, console.meter());
+    OptionalLong counted =
+        parsed.has(YES.name()) ? OptionalLong.empty() : OptionalLong.of(count.getAsLong());
+    if (counted.isPresent() && !confirms(console, counted.getAsLong(), subject, parsed))
       return NodeResponse.text(
           HttpStatus.SC_CONFLICT, "Nothing was deleted. To confirm, answer yes, or add --yes.");
+    Emptying emptying = new Emptying(ring, bucket, console);
+    boolean hasKeys = counted.orElse(1) > 0;
+    boolean hasRanges = hasKeys && !parsed.has(PREFIX.name()) && emptying.deleteRanges();
     long deleted =
-        total == 0
-            ? 0
-            : new Emptying(new BatchRequests(ring, bucket, "?encoded=true&pr=quorum"), console)
-                .run(keys(ring, bucket, parsed), total);
-    String done = "Deleted " + keysText(deleted) + " of " + subject;
+        emptying.run(
+            keys(ring, bucket, parsed), hasRanges ? count : () -> counted.orElseGet(count));
+    String done = "Deleted " + emptying.deletedText() + " of " + subject;
     if (parsed.has(RESET.name())) {
       NodeResponse reset = TypeCommands.reset(session, bucket.propertiesPath());
       if (!reset.isDone()) throw StoppedException.of(done + ", but its properties stay", reset);
     }
     return NodeResponse.of(NodeSession.document("done", done + ".").put("deleted", deleted));
+  }
+
+  private static boolean confirms(
+      Console console, long keys, String subject, ParsedArguments parsed) {
+    boolean resets = parsed.has(RESET.name());
+    return keys == 0 && !resets
+        || console.confirms(
+            "Delete "
+                + keysText(keys)
+                + " of "
+                + subject
+                + (resets ? ", and reset its properties?" : "?"));
   }
 
   static String keysText(long count) {

@@ -2,8 +2,11 @@ package io.gramme.cli.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gramme.cli.records.RingRanges;
+import io.gramme.cli.session.FailoverSession;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeResponse.Exit;
+import io.gramme.cli.session.ObjectPath;
 import io.gramme.cli.session.Retries;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.terminal.Console;
@@ -11,34 +14,59 @@ import io.gramme.cli.terminal.ProgressMeter;
 import io.gramme.core.model.Excerpt;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.apache.hc.core5.http.HttpStatus;
 
 /**
- * Deletes the results of a query, each only if it has not changed since its read. It holds one
- * page. Used once.
+ * Deletes the keys of a bucket, each only if it has not changed since its read. It holds one page.
+ * Used once.
  */
 final class Emptying {
 
   private final BatchRequests batches;
+  private final RingRanges ranges;
   private final Console console;
+
+  /** Without the keys of ranges. */
   private long deleted;
+
   private long changed;
 
-  Emptying(BatchRequests batches, Console console) {
-    this.batches = batches;
+  Emptying(FailoverSession ring, ObjectPath bucket, Console console) {
+    this.batches = new BatchRequests(ring, bucket, "?encoded=true&pr=quorum");
+    this.ranges = new RingRanges(ring::sendOnce, bucket);
     this.console = console;
   }
 
   /**
-   * Returns the number of deleted keys.
+   * Deletes most keys of a large bucket ahead of {@link #run}. Returns whether it has deleted any.
+   */
+  boolean deleteRanges() {
+    new RangeEmptying(ranges, console.meter()).run();
+    return hasDeletedRanges();
+  }
+
+  private boolean hasDeletedRanges() {
+    return ranges.deleted() > 0 || !ranges.isCountExact();
+  }
+
+  String deletedText() {
+    return (ranges.isCountExact() ? "" : "at least ")
+        + BucketCommands.keysText(ranges.deleted() + deleted);
+  }
+
+  /**
+   * Deletes the results of a query, and returns the number of all deleted keys.
    *
-   * @param total the expected number, for the progress
+   * @param count counts the results
    * @throws StoppedException unless every listed key is deleted
    */
-  long run(QueryResults keys, long total) {
+  long run(QueryResults keys, LongSupplier count) {
     ProgressMeter meter = console.meter();
+    long total = 0;
     try {
-      while (keys.hasNext()) {
+      total = count.getAsLong();
+      while (total > 0 && keys.hasNext()) {
         meter.show("deleting", deleted, total, "keys");
         delete(
             keys.nextValues(Long.MAX_VALUE).stream()
@@ -55,12 +83,13 @@ final class Emptying {
             "The bucket keeps "
                 + BucketCommands.keysText(changed)
                 + " that a client has written since the list.");
-      return deleted;
+      return ranges.deleted() + deleted;
     } catch (StoppedException e) {
+      if (total == 0 && !hasDeletedRanges()) throw e;
       throw new StoppedException(
           e.exit(),
           "%s%nDeleted %s so far. The same command continues."
-              .formatted(e.getMessage(), BucketCommands.keysText(deleted)));
+              .formatted(e.getMessage(), deletedText()));
     } finally {
       meter.end();
     }

@@ -20,8 +20,7 @@ public final class OrderedWork<T> implements AutoCloseable {
 
   private static final int THREADS = 8;
 
-  private final ExecutorService threads =
-      Executors.newFixedThreadPool(THREADS, OrderedWork::thread);
+  private final ExecutorService threads = newThreads();
   private final Deque<Future<T>> running = new ArrayDeque<>();
   private final Consumer<T> receiver;
 
@@ -61,6 +60,11 @@ public final class OrderedWork<T> implements AutoCloseable {
   @Override
   public void close() {
     threads.shutdownNow();
+  }
+
+  /** Threads for as many requests as a command sends at once. */
+  static ExecutorService newThreads() {
+    return Executors.newFixedThreadPool(THREADS, OrderedWork::thread);
   }
 
   private static Thread thread(Runnable task) {

@@ -18,6 +18,7 @@ import io.gramme.core.index.TermEntry;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
+import io.gramme.replica.vnode.protocol.RangeProtocol.RangeEntry;
 import io.gramme.service.backup.RecordBatch;
 import io.gramme.service.backup.RecordPage;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +26,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -125,6 +127,33 @@ public final class RingRecords {
    * @param after the name of the last key to leave out; empty for all keys
    */
   public void forEach(Bucket bucket, Optional<Blob> after, BiConsumer<Key, Content> action) {
+    AtomicReference<Optional<Blob>> last = new AtomicReference<>(after);
+    Consumer<RangeEntry> passOn =
+        entry -> {
+          Key key = new Key(bucket, entry.name());
+          passOn(
+              key,
+              entry.isOmitted() ? read(bucket, List.of(key)).records().get(0) : entry.siblings(),
+              action);
+          last.set(Optional.of(entry.name()));
+        };
+    try (MergedRanges ranges = new MergedRanges(ranges(bucket))) {
+      if (ranges.forEach(after.orElse(Blob.EMPTY), passOn)) return;
+    }
+    forEachListed(bucket, last.get(), action);
+  }
+
+  /** The ranges of a bucket, for one pass. */
+  public RingRanges ranges(Bucket bucket) {
+    return new RingRanges(session::exchange, RingProperties.path(Scope.of(bucket)));
+  }
+
+  private static void passOn(Key key, Siblings siblings, BiConsumer<Key, Content> action) {
+    Content content = Content.of(siblings);
+    if (!content.equals(Content.ABSENT)) action.accept(key, content);
+  }
+
+  private void forEachListed(Bucket bucket, Optional<Blob> after, BiConsumer<Key, Content> action) {
     try (OrderedWork<Begun> work = new OrderedWork<>(begun -> passOn(begun, action))) {
       forEachKey(
           bucket,
@@ -144,11 +173,7 @@ public final class RingRecords {
     List<Key> keys = begun.keys();
     RecordPage page = begun.page();
     for (int done = 0; ; ) {
-      for (Siblings siblings : page.records()) {
-        Key key = keys.get(done++);
-        Content content = Content.of(siblings);
-        if (!content.equals(Content.ABSENT)) action.accept(key, content);
-      }
+      for (Siblings siblings : page.records()) passOn(keys.get(done++), siblings, action);
       if (done == keys.size()) return;
       // The node reads more records than it returns, so large ones are requested a few at a time.
       int end = Math.min(keys.size(), done + 2 * page.records().size());

@@ -74,6 +74,14 @@ public final class FailoverSession {
     }
   }
 
+  /** Sends a request without a retry. A lost connection returns 503. */
+  public ObjectResponse sendOnce(ObjectRequest request) {
+    String node = current();
+    ObjectResponse response = exchange(node, request);
+    if (response.isDone()) onResponse(node);
+    return response;
+  }
+
   /** Pauses after a response without news to a request from this {@link System#nanoTime}. */
   public void pauseSince(long sentNanos) {
     Duration left = MIN_INTERVAL.minusNanos(System.nanoTime() - sentNanos);

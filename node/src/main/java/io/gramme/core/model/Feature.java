@@ -54,6 +54,8 @@ public enum Feature {
   ARBITER("arbiter", 1, "one member that decides between concurrent commits"),
   /** Earlier versions store and drop the writers of a proposal, so the format stays. */
   ANY_COORDINATOR("any_coordinator", 1, "requests that pass over late members"),
+  /** It stores nothing. Earlier versions would drop the message. */
+  RANGES("ranges", 1, "reads of consecutive records, for export and empty"),
 
   /** Nodes do not name it. It follows from the reap mark in their answers to probes. */
   REAP_MARKS("reap_marks", 1, "marks that reveal outdated disks"),

@@ -24,6 +24,7 @@ import io.gramme.replica.vnode.protocol.MaintenanceProtocol.ScrubEntries;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.SyncMatching;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.TombstonesReaped;
 import io.gramme.replica.vnode.protocol.QueryProtocol.FindKeys;
+import io.gramme.replica.vnode.protocol.RangeProtocol.ReadRange;
 import io.gramme.replica.vnode.protocol.TransferProtocol.CleanUpRecords;
 import io.gramme.replica.vnode.protocol.TransferProtocol.Fence;
 import io.gramme.replica.vnode.protocol.TransferProtocol.FetchRecords;
@@ -173,6 +174,7 @@ public final class Vnode extends AbstractBehavior<Command> {
         .onMessage(CleanUpRecords.class, this::onCleanUpRecords)
         .onMessage(ListNames.class, this::onListNames)
         .onMessage(FindKeys.class, this::onFindKeys)
+        .onMessage(ReadRange.class, this::onReadRange)
         .build();
   }
 
@@ -461,6 +463,14 @@ public final class Vnode extends AbstractBehavior<Command> {
         bucket.type(),
         bucket.name(),
         isVerified -> IndexPageReader.answer(find, store, node.id(), isVerified, node.nowMillis()));
+  }
+
+  private Behavior<Command> onReadRange(ReadRange range) {
+    return scan(
+        range,
+        range.bucket().type(),
+        range.bucket().name(),
+        isVerified -> new RangeReader(range).read(store, node.id(), isVerified));
   }
 
   private Behavior<Command> scan(

@@ -60,6 +60,9 @@ import io.gramme.replica.vnode.protocol.QueryProtocol.Target;
 import io.gramme.replica.vnode.protocol.QueryProtocol.TermSearch;
 import io.gramme.replica.vnode.protocol.QueryProtocol.TermsFound;
 import io.gramme.replica.vnode.protocol.QueryProtocol.TermsOfNode;
+import io.gramme.replica.vnode.protocol.RangeProtocol.RangeEntry;
+import io.gramme.replica.vnode.protocol.RangeProtocol.RangeRead;
+import io.gramme.replica.vnode.protocol.RangeProtocol.ReadRange;
 import io.gramme.replica.vnode.protocol.TransferProtocol.Fence;
 import io.gramme.replica.vnode.protocol.TransferProtocol.Fenced;
 import io.gramme.replica.vnode.protocol.TransferProtocol.FetchRecords;
@@ -218,6 +221,13 @@ class WireProtocolTest {
                 new ListNames(1, 63, "carts", Blob.utf8("b"), Blob.utf8("k"), 1, 2, REPLIES),
                 new NamesListed(1, ANN, List.of(), Blob.EMPTY, true, false),
                 new NamesListed(1, ANN, List.of(Blob.utf8("k")), Blob.utf8("l"), false, true),
+                new ReadRange(
+                    1, 63, 5, new Bucket("carts", Blob.utf8("b")), Blob.utf8("k"), 300, 2, REPLIES),
+                new RangeRead(
+                    1,
+                    ANN,
+                    List.of(RangeEntry.of(Blob.utf8("k"), TWO), RangeEntry.omitted(Blob.utf8("l"))),
+                    false),
                 new SearchPartitions(
                     SEARCH,
                     List.of(new Target(1, 63, 5), new Target(-2, 300, 6)),

@@ -25,6 +25,7 @@ import io.gramme.replica.vnode.protocol.MaintenanceProtocol.SyncMatching;
 import io.gramme.replica.vnode.protocol.QueryProtocol.SearchPartitions;
 import io.gramme.replica.vnode.protocol.QueryProtocol.Target;
 import io.gramme.replica.vnode.protocol.QueryProtocol.TermSearch;
+import io.gramme.replica.vnode.protocol.RangeProtocol.ReadRange;
 import io.gramme.replica.vnode.protocol.TransferProtocol.Fence;
 import io.gramme.replica.vnode.protocol.TransferProtocol.FetchRecords;
 import io.gramme.replica.vnode.protocol.TransferProtocol.FindMatching;
@@ -79,6 +80,23 @@ final class CommandFormats {
                     partition,
                     in.readText(),
                     in.readBlob(),
+                    in.readBlob(),
+                    in.readVarInt(),
+                    deadline,
+                    replyTo)),
+        format(
+            "X",
+            ReadRange.class,
+            (it, out) -> {
+              out.writeLong(it.stamp()).writeText(it.bucket().type()).writeBlob(it.bucket().name());
+              out.writeBlob(it.after()).writeVarLong(it.bytesLimit());
+            },
+            (request, partition, deadline, replyTo, in) ->
+                new ReadRange(
+                    request,
+                    partition,
+                    in.readLong(),
+                    new Bucket(in.readText(), in.readBlob()),
                     in.readBlob(),
                     in.readVarInt(),
                     deadline,

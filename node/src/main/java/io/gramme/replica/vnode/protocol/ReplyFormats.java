@@ -16,6 +16,8 @@ import io.gramme.replica.vnode.protocol.MaintenanceProtocol.MatchingSynced;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.TombstonesReaped;
 import io.gramme.replica.vnode.protocol.QueryProtocol.TermsFound;
 import io.gramme.replica.vnode.protocol.QueryProtocol.TermsOfNode;
+import io.gramme.replica.vnode.protocol.RangeProtocol.RangeEntry;
+import io.gramme.replica.vnode.protocol.RangeProtocol.RangeRead;
 import io.gramme.replica.vnode.protocol.TransferProtocol.Fenced;
 import io.gramme.replica.vnode.protocol.TransferProtocol.MatchingFound;
 import io.gramme.replica.vnode.protocol.TransferProtocol.RecordCopy;
@@ -117,6 +119,13 @@ final class ReplyFormats {
                     in.readBlob(),
                     in.readBoolean(),
                     in.readBoolean())),
+        format(
+            "x",
+            RangeRead.class,
+            (it, out) ->
+                out.writeList(it.entries(), entry -> entry.writeTo(out)).writeBoolean(it.isEnd()),
+            (request, from, in) ->
+                new RangeRead(request, from, in.readList(RangeEntry::readFrom), in.readBoolean())),
         format(
             "o",
             Roots.class,

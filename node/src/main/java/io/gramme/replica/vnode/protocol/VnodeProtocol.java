@@ -42,6 +42,7 @@ public interface VnodeProtocol {
           Merge,
           ListNames,
           QueryProtocol.FindKeys,
+          RangeProtocol.ReadRange,
           TreeProtocol.GetRoots,
           TreeProtocol.GetBranches,
           TreeProtocol.GetLeaves,
@@ -307,6 +308,7 @@ public interface VnodeProtocol {
           NamesListed,
           QueryProtocol.TermsFound,
           QueryProtocol.TermsOfNode,
+          RangeProtocol.RangeRead,
           TreeProtocol.Roots,
           TreeProtocol.Branches,
           TreeProtocol.Leaves,
@@ -445,7 +447,8 @@ public interface VnodeProtocol {
     /** Later writes have displaced the marks that show whether another copy has run. */
     REPEAT_TOO_LATE,
     /**
-     * Only for queries: the replica may have lost data, and is not compared with the others yet.
+     * Only for queries and ranges: the replica may have lost data, and is not compared with the
+     * others yet.
      */
     UNVERIFIED,
     /** Only for queries: the entries of the replica's records are still being built. */

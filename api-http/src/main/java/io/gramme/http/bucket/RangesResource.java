@@ -1,0 +1,51 @@
+package io.gramme.http.bucket;
+
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Key;
+import io.gramme.http.exchange.BucketPath;
+import io.gramme.http.exchange.DeferredResponse;
+import io.gramme.http.exchange.Request;
+import io.gramme.http.exchange.Response;
+import io.gramme.service.bulk.BulkRecords;
+import io.gramme.service.bulk.Range;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads and deletes the ranges of a bucket, for export and {@code empty}. Thread-safe. */
+public record RangesResource(BulkRecords bulk) {
+
+  /**
+   * {@code GET .../ranges?partition=3&after=NAME}: a {@link Range}. {@code DELETE} deletes its
+   * values, and returns the rest of it.
+   */
+  public DeferredResponse deferred(Request request, BucketPath path) {
+    boolean isDelete = request.method().equals("DELETE");
+    if (!request.isRead() && !isDelete)
+      return DeferredResponse.now(Response.notAllowed(request, "HEAD, GET, DELETE"));
+    Optional<String> partition =
+        request.query().first("partition").filter(text -> text.matches("[0-9]{1,5}"));
+    Blob after = request.query().bytes("after").orElse(Blob.EMPTY);
+    if (partition.isEmpty() || after.size() > Key.MAX_NAME_BYTES)
+      return DeferredResponse.now(
+          Response.text(400, "partition must be a number, and after the name of a key\n"));
+    var start = new BulkRecords.Start(path.toBucket(), Integer.parseInt(partition.get()), after);
+    return isDelete
+        ? DeferredResponse.later(bulk.delete(start), it -> orNone(it.map(RangesResource::of)))
+        : DeferredResponse.later(bulk.read(start), it -> orNone(it.map(RangesResource::of)));
+  }
+
+  private static Response of(Range range) {
+    return new Response(200, "application/octet-stream", List.of(), Blob.wrap(range.toBytes()));
+  }
+
+  private static Response of(BulkRecords.Deleted deleted) {
+    return of(deleted.rest())
+        .with("X-Gramme-Deleted", Integer.toString(deleted.keys()))
+        .with("X-Gramme-Certain", Boolean.toString(deleted.isCertain()));
+  }
+
+  private static Response orNone(Optional<Response> response) {
+    return response.orElseGet(
+        () -> Response.text(409, "this range is not available now: list the keys instead\n"));
+  }
+}

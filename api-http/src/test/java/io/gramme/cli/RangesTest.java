@@ -1,0 +1,180 @@
+package io.gramme.cli;
+
+import static io.gramme.cli.LocalRing.put;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.cli.session.ConnectionOptions;
+import io.gramme.cli.session.NodeClient;
+import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.ObjectRequest;
+import io.gramme.cli.session.ObjectResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The export and {@code empty} of buckets with two ranges in each partition, in a ring of five. */
+@Tag("ports")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class RangesTest {
+
+  private static final int MEMBERS = 5;
+  private static final int KEYS = 300;
+  private static final String TEXT = "x".repeat(5_000);
+
+  @TempDir private static Path folder;
+  private static LocalRing ring;
+
+  /** Records the requests, and loses the responses to some. */
+  private record Network(Predicate<ObjectRequest> isLost, Queue<String> requests)
+      implements NodeClient {
+
+    Network(Predicate<ObjectRequest> isLost) {
+      this(isLost, new ConcurrentLinkedQueue<>());
+    }
+
+    @Override
+    public NodeClient with(ConnectionOptions options) {
+      return this;
+    }
+
+    @Override
+    public ObjectResponse exchange(String node, ObjectRequest request)
+        throws NodeUnreachableException {
+      requests.add(request.method() + " " + request.path());
+      ObjectResponse response = LocalRing.CLIENT.exchange(node, request);
+      if (isLost.test(request)) throw new NodeUnreachableException("a planned loss");
+      return response;
+    }
+
+    long count(String part) {
+      return requests.stream().filter(it -> it.contains(part)).count();
+    }
+  }
+
+  @BeforeAll
+  static void start() throws Exception {
+    ring = LocalRing.create(folder.resolve("ring"), MEMBERS, 8, 3);
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    ring.stop();
+  }
+
+  @Test
+  @Order(1)
+  void exportsWhatAListExportsAlsoIfARangeFails() throws Exception {
+    fill("siblings", "mixed");
+    String keys = "/types/siblings/buckets/mixed/keys/";
+    ring.change(put(keys + "k1?w=all", "a sibling"));
+    ring.change(put(keys + "large?w=all", TEXT.repeat(20)));
+    ring.change(put(keys + "%00%FF?w=all", "no text"));
+    ring.change(ObjectRequest.of("DELETE", keys + "k2?w=all"));
+    ring.change(put(keys + "expired?w=all", "1").with("X-Gramme-Expires-In", "1"));
+    LocalRing.until(() -> ring.get(keys + "expired").isNotFound());
+
+    String listed = export(new Network(it -> it.path().contains("/ranges")), "siblings", "mixed");
+
+    assertThat(listed).contains("\"keys\":" + (KEYS + 1), "a sibling");
+    Network whole = new Network(any -> false);
+    assertThat(export(whole, "siblings", "mixed")).isEqualTo(listed);
+    assertThat(whole.count("/records")).as("reads of the large key").isOne();
+    Network failing = new Network(it -> it.path().contains("/ranges?partition=3&after=k"));
+    assertThat(export(failing, "siblings", "mixed")).isEqualTo(listed);
+    assertThat(failing.count("/index/")).isPositive();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"default, three, 3, 0", "default, single, 1, 0", "siblings, kept, 3, 1"})
+  @Order(2)
+  void emptiesRangesOnlyWithLastWriteWins(String type, String bucket, int replicas, int batches)
+      throws Exception {
+    String path = "/types/" + type + "/buckets/" + bucket;
+    ring.configure(path, "'gramme_changes':true,'n_val':" + replicas);
+    fill(type, bucket);
+    LocalRing.until(() -> ring.read(path + "/changes").has("cursor"));
+    String cursor = ring.read(path + "/changes").path("cursor").asText();
+    Network network = new Network(any -> false);
+
+    CommandRun run = run(network, "empty", bucket, "--type", type, "--yes");
+
+    assertThat(run.out()).startsWith("Deleted " + KEYS + " keys");
+    assertThat(Math.min(1, network.count("/batch"))).isEqualTo(batches);
+    assertThat(ring.read(path + "/index/group_bin/a?count=true").path("count").asInt(-1)).isZero();
+    LocalRing.until(
+        () ->
+            ring.read(path + "/changes?max=1000&cursor=" + cursor).path("changes").size() == KEYS);
+    ring.change(put(path + "/keys/k1", "again"));
+    assertThat(ring.get(path + "/keys/k1").text()).isEqualTo("again");
+  }
+
+  @Test
+  @Order(3)
+  void emptiesTheRestAndStatesALowerBoundAfterALostResponse() throws Exception {
+    fill("default", "lost");
+    Network network =
+        new Network(it -> it.method().equals("DELETE") && it.path().contains("partition=3"));
+
+    assertThat(run(network, "empty", "lost", "--yes").out()).startsWith("Deleted at least ");
+    assertThat(run(network, "count", "lost").out()).isEqualTo("0\n");
+  }
+
+  @Test
+  @Order(4)
+  void exportsAndEmptiesRangesWithoutAMember() throws Exception {
+    fill("default", "degraded");
+    ring.stop(MEMBERS - 1);
+    Network network = new Network(any -> false);
+
+    assertThat(export(network, "default", "degraded")).contains("\"keys\":" + KEYS);
+    assertThat(run(network, "empty", "degraded", "--yes").out())
+        .startsWith("Deleted " + KEYS + " keys");
+
+    assertThat(network.count("/records") + network.count("/batch")).isZero();
+    ring.start(MEMBERS - 1);
+    ring.awaitSettled();
+    assertThat(run(network, "count", "degraded", "--r", "all").out()).isEqualTo("0\n");
+  }
+
+  private static void fill(String type, String bucket) throws Exception {
+    Path rows = folder.resolve(bucket + ".csv");
+    Files.writeString(
+        rows,
+        IntStream.range(0, KEYS)
+            .mapToObj(key -> "k" + key + ",a," + TEXT + "\n")
+            .collect(Collectors.joining("", "id,group,text\n", "")));
+    List<String> words = new ArrayList<>(List.of("import", rows.toString(), "--type", type));
+    words.addAll(List.of("--bucket", bucket, "--key", "id", "--index", "group"));
+    words.addAll(List.of("--state", folder.resolve("state").toString()));
+    run(LocalRing.CLIENT, words.toArray(String[]::new));
+  }
+
+  /** The lines without the first, which has the time of the export. */
+  private static String export(NodeClient client, String type, String bucket) throws Exception {
+    Path file = Files.createTempDirectory(folder, "export").resolve("keys.jsonl");
+    run(client, "export", bucket, "--type", type, "-o", file.toString());
+    return Files.readString(file).replaceFirst(".*", "").replace(TEXT, "TEXT");
+  }
+
+  private static CommandRun run(NodeClient client, String... arguments) {
+    CommandRun run = CommandRun.with(client, ring.address(), "", arguments);
+    assertThat(run.exit()).as("%s", run).isZero();
+    return run;
+  }
+}

@@ -1,0 +1,30 @@
+package io.gramme.http;
+
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.Key;
+import io.gramme.service.bulk.BulkRecords;
+import io.gramme.service.bulk.Range;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Leaves all work to the requests for single keys. */
+final class NoBulk implements BulkRecords {
+
+  @Override
+  public CompletionStage<Map<Key, Siblings>> read(List<Key> keys) {
+    return CompletableFuture.completedStage(Map.of());
+  }
+
+  @Override
+  public CompletionStage<Optional<Range>> read(Start start) {
+    return CompletableFuture.completedStage(Optional.empty());
+  }
+
+  @Override
+  public CompletionStage<Optional<Deleted>> delete(Start start) {
+    return CompletableFuture.completedStage(Optional.empty());
+  }
+}

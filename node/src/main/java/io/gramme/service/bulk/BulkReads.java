@@ -1,0 +1,208 @@
+package io.gramme.service.bulk;
+
+import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.cluster.buckets.FilledReplicas;
+import io.gramme.cluster.buckets.RaisedReplicas;
+import io.gramme.core.causality.NodeTime;
+import io.gramme.core.causality.Reconciliation;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.replica.vnode.protocol.RangeProtocol;
+import io.gramme.replica.vnode.protocol.RangeProtocol.RangeRead;
+import io.gramme.replica.vnode.protocol.RangeProtocol.ReadRange;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Get;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.KeyRead;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
+import io.gramme.request.coordination.ReplicaSet;
+import io.gramme.request.coordination.RequestPlanner;
+import io.gramme.request.coordination.Trace;
+import io.gramme.request.coordination.running.Coordinators;
+import io.gramme.request.coordination.running.RequestScope;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Plans the reads of many keys of one bucket, and judges their responses. A read needs a majority
+ * of the primaries. It needs all of them while a partition has two groups of replicas, and while a
+ * higher {@code n_val} may have added empty ones.
+ */
+public final class BulkReads {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /** An export holds two ranges of each partition, which have twice this size together. */
+  private static final int BYTES_OF_ALL_RANGES = 16 << 20;
+
+  /** With more partitions, ranges would be too short to gain anything. */
+  private static final int MAX_PARTITIONS = 1_024;
+
+  /**
+   * What a node knows when a read begins.
+   *
+   * @param members those that the read may ask, the nearest first
+   */
+  public record Situation(
+      Ring ring,
+      BucketCatalog catalog,
+      RaisedReplicas raised,
+      List<NodeId> members,
+      NodeTime time) {}
+
+  private final Situation node;
+  private final Bucket bucket;
+  private final BucketProperties properties;
+  private final Reconciliation reconciliation;
+  private final boolean hasNewReplicas;
+
+  private BulkReads(Situation node, Bucket bucket, BucketProperties properties) {
+    this.node = node;
+    this.bucket = bucket;
+    this.properties = properties;
+    reconciliation = new RequestPlanner(node.ring(), properties).policy().reconciliation();
+    hasNewReplicas =
+        node.catalog().mayHaveNewReplicas(bucket, node.time().getAsLong())
+            || FilledReplicas.count(BucketCatalog.Scope.of(bucket), node.catalog(), node.raised())
+                < properties.replicas();
+  }
+
+  /** Empty for consistent keys, which need votes, and by a disputed time, which ends no value. */
+  public static Optional<BulkReads> of(Situation node, Bucket bucket) {
+    return node.catalog()
+        .of(bucket)
+        .filter(it -> !it.isConsistent() && !node.time().isDisputed())
+        .map(it -> new BulkReads(node, bucket, it));
+  }
+
+  /** Whether the values of a range can be deleted by {@link RangeDeletion}. */
+  public boolean hasLastWriteWins() {
+    return properties.allowsRenewedVersions();
+  }
+
+  /**
+   * The request for some keys.
+   *
+   * @param callback receives once the keys on which a quorum agrees
+   */
+  public Coordinators.Run ofKeys(List<Key> keys, Consumer<Map<Key, Siblings>> callback) {
+    int[] partitions = keys.stream().mapToInt(node.ring()::partitionOf).toArray();
+    List<ReplicaSet> replicas = new ArrayList<>();
+    for (int partition : partitions) replicas.add(replicasOf(partition));
+    return request(
+        replicas,
+        RangeProtocol.MAX_RECORD_BYTES,
+        (request, part) ->
+            new Get(
+                request.numberOf(part),
+                partitions[part],
+                replicas.get(part).stamp(),
+                keys.get(part),
+                RangeProtocol.MAX_RECORD_BYTES,
+                request.deadlineMillis(),
+                request.replies()),
+        responses -> callback.accept(agreed(keys, responses)));
+  }
+
+  private Map<Key, Siblings> agreed(List<Key> keys, List<List<Reply>> responses) {
+    Map<Key, Siblings> agreed = new HashMap<>();
+    for (int part = 0; part < keys.size(); part++) {
+      List<Reply> copies = responses.get(part);
+      if (copies.isEmpty() || !(copies.get(0) instanceof KeyRead first)) continue;
+      Predicate<Reply> isEqual =
+          it -> it instanceof KeyRead other && other.siblings().equals(first.siblings());
+      if (copies.stream().allMatch(isEqual)) agreed.put(keys.get(part), asRead(first.siblings()));
+    }
+    return agreed;
+  }
+
+  /** The size of a range; 0 if the ring has too many partitions for ranges. */
+  int rangeBytes() {
+    int partitions = node.ring().partitions();
+    return partitions > MAX_PARTITIONS
+        ? 0
+        : Math.min(ReadRange.MAX_BYTES, BYTES_OF_ALL_RANGES / partitions);
+  }
+
+  /**
+   * The request for a range.
+   *
+   * @param partition one of the ring
+   * @param bytes 1 to {@link ReadRange#MAX_BYTES}
+   * @param callback receives the range once; empty without a quorum
+   */
+  public Coordinators.Run ofRange(
+      int partition, Blob after, int bytes, Consumer<Optional<Range>> callback) {
+    ReplicaSet replicas = replicasOf(partition);
+    return request(
+        List.of(replicas),
+        bytes + RangeProtocol.MAX_RECORD_BYTES + Key.MAX_NAME_BYTES,
+        (request, part) ->
+            new ReadRange(
+                request.numberOf(part),
+                partition,
+                replicas.stamp(),
+                bucket,
+                after,
+                bytes,
+                request.deadlineMillis(),
+                request.replies()),
+        responses -> callback.accept(rangeOf(responses.get(0))));
+  }
+
+  private Optional<Range> rangeOf(List<Reply> responses) {
+    if (responses.isEmpty()) return Optional.empty();
+    List<RangeRead> ranges = responses.stream().map(RangeRead.class::cast).toList();
+    return Optional.of(Range.of(node.ring().partitions(), ranges, this::asRead));
+  }
+
+  private Siblings asRead(Siblings stored) {
+    return reconciliation.resolve(stored).asOf(node.time().getAsLong());
+  }
+
+  private ReplicaSet replicasOf(int partition) {
+    return ReplicaSet.of(node.ring(), partition, properties.replicas());
+  }
+
+  private BulkRound.Quorum quorumOf(ReplicaSet replicas) {
+    List<NodeId> primaries = replicas.primaries();
+    List<NodeId> candidates = new ArrayList<>(primaries.size());
+    for (NodeId member : node.members()) if (primaries.contains(member)) candidates.add(member);
+    boolean needsAll = hasNewReplicas || replicas.groups().size() > 1;
+    return new BulkRound.Quorum(candidates, needsAll ? primaries.size() : primaries.size() / 2 + 1);
+  }
+
+  /**
+   * @param responseBytes the size of one response, which the request reserves for each that it
+   *     keeps
+   */
+  private Coordinators.Run request(
+      List<ReplicaSet> parts,
+      long responseBytes,
+      BiFunction<RequestScope, Integer, Command> commands,
+      Consumer<List<List<Reply>>> callback) {
+    List<BulkRound.Quorum> quorums = parts.stream().map(this::quorumOf).toList();
+    return new Coordinators.Run(
+        TIMEOUT,
+        responseBytes * quorums.stream().mapToInt(BulkRound.Quorum::required).sum(),
+        Trace.NONE,
+        (host, request) -> {
+          BulkRound round = new BulkRound(quorums, request.reach());
+          request.whenEnded(() -> callback.accept(round.responses()));
+          return new BulkCoordinator(host, request, round, part -> commands.apply(request, part));
+        },
+        overloaded -> callback.accept(Collections.nCopies(parts.size(), List.of())));
+  }
+}

@@ -1,0 +1,49 @@
+package io.gramme.service.bulk;
+
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Key;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Reads and deletes many records at once. Each method may leave all or a part of its work to the
+ * requests for single keys, which alone report failures. Thread-safe; no stage completes
+ * exceptionally.
+ */
+public interface BulkRecords {
+
+  /**
+   * The place at which a range begins.
+   *
+   * @param after the last name of the previous range; {@link Blob#EMPTY} to start
+   */
+  record Start(Bucket bucket, int partition, Blob after) {}
+
+  /**
+   * The result of a delete.
+   *
+   * @param rest the part of the range that the delete has passed, with the entries that it has left
+   * @param isCertain false if further keys may be deleted, without a quorum
+   */
+  record Deleted(int keys, Range rest, boolean isCertain) {}
+
+  /**
+   * The versions of those keys on which a quorum agrees, as a read of each would return them.
+   *
+   * @param keys at least one, all of one bucket
+   */
+  CompletionStage<Map<Key, Siblings>> read(List<Key> keys);
+
+  /** The next range; empty if the bucket, the ring or its members permit none now. */
+  CompletionStage<Optional<Range>> read(Start start);
+
+  /**
+   * Reads the next range of a bucket with last-write-wins, and deletes the values that it has read.
+   * If the result is empty, nothing has changed.
+   */
+  CompletionStage<Optional<Deleted>> delete(Start start);
+}

@@ -1,0 +1,136 @@
+package io.gramme.service.bulk;
+
+import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.cluster.liveness.Peers;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Feature;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.request.coordination.running.Coordinators;
+import io.gramme.service.AdminResult;
+import io.gramme.service.NodeView;
+import io.gramme.service.backup.Backups;
+import io.gramme.service.backup.BatchTerms;
+import io.gramme.service.backup.RecordBatch;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * Sends the requests of {@link BulkReads} to the coordinators. Tombstones take the way of an
+ * import, so each batch of them waits for a slice of admission control.
+ */
+public final class CoordinatedBulk implements BulkRecords {
+
+  /** A delete begins no batch after this time, so that it ends before the timeout of its client. */
+  private static final Duration LAST_BATCH = Duration.ofSeconds(5);
+
+  private final NodeId self;
+  private final NodeView view;
+  private final ActorRef<Coordinators.Command> coordinators;
+  private final Backups imports;
+  private final SecureRandom writerIds = new SecureRandom();
+
+  public CoordinatedBulk(
+      NodeId self, NodeView view, ActorRef<Coordinators.Command> coordinators, Backups imports) {
+    this.self = self;
+    this.view = view;
+    this.coordinators = coordinators;
+    this.imports = imports;
+  }
+
+  @Override
+  public CompletionStage<Map<Key, Siblings>> read(List<Key> keys) {
+    CompletableFuture<Map<Key, Siblings>> result = new CompletableFuture<>();
+    reads(keys.get(0).bucket(), peer -> true)
+        .ifPresentOrElse(
+            it -> coordinators.tell(it.ofKeys(keys, result::complete)),
+            () -> result.complete(Map.of()));
+    return result;
+  }
+
+  @Override
+  public CompletionStage<Optional<Range>> read(Start start) {
+    return read(start, any -> true);
+  }
+
+  private CompletionStage<Optional<Range>> read(Start start, Predicate<BulkReads> isSuitable) {
+    CompletableFuture<Optional<Range>> result = new CompletableFuture<>();
+    boolean exists = start.partition() < view.ring().map(Ring::partitions).orElse(0);
+    reads(start.bucket(), peer -> peer.supports(Feature.RANGES))
+        .filter(it -> exists && it.rangeBytes() > 0 && isSuitable.test(it))
+        .ifPresentOrElse(
+            it ->
+                coordinators.tell(
+                    it.ofRange(
+                        start.partition(), start.after(), it.rangeBytes(), result::complete)),
+            () -> result.complete(Optional.empty()));
+    return result;
+  }
+
+  @Override
+  public CompletionStage<Optional<Deleted>> delete(Start start) {
+    long readMillis = view.nowMillis();
+    long lastBatchNanos = System.nanoTime() + LAST_BATCH.toNanos();
+    return read(start, BulkReads::hasLastWriteWins)
+        .thenCompose(
+            range ->
+                range
+                    .map(
+                        it ->
+                            new RangeDeletion(start.bucket(), it, readMillis, writerIds.nextLong()))
+                    .map(it -> merge(it, lastBatchNanos).thenApply(Optional::of))
+                    .orElse(CompletableFuture.completedStage(Optional.empty())));
+  }
+
+  private CompletionStage<Deleted> merge(RangeDeletion deletion, long lastBatchNanos) {
+    RecordBatch batch = deletion.nextBatch();
+    if (batch.items().isEmpty()) return CompletableFuture.completedStage(deletion.result(true));
+    return imports
+        .take(batch, BatchTerms.NONE)
+        .thenCompose(
+            result -> {
+              boolean isStored = result instanceof AdminResult.Done;
+              if (isStored) deletion.onStored(batch);
+              return isStored && System.nanoTime() - lastBatchNanos < 0
+                  ? merge(deletion, lastBatchNanos)
+                  : CompletableFuture.completedStage(deletion.result(isStored));
+            });
+  }
+
+  private Optional<BulkReads> reads(Bucket bucket, Predicate<Peers.Peer> mayBeAsked) {
+    Optional<Ring> ring = view.ring().filter(known -> view.membershipStatus().mayServe());
+    Optional<BucketCatalog> catalog = view.catalog();
+    if (ring.isEmpty() || catalog.isEmpty()) return Optional.empty();
+    return BulkReads.of(
+        new BulkReads.Situation(
+            ring.get(),
+            catalog.get(),
+            view.antiEntropy().raised(),
+            nearestFirst(mayBeAsked),
+            view.clock().time()),
+        bucket);
+  }
+
+  private List<NodeId> nearestFirst(Predicate<Peers.Peer> mayBeAsked) {
+    // Other threads change the distances, so each is read once.
+    Map<NodeId, Long> ranks = new HashMap<>();
+    for (Peers.Peer peer : view.peers().byId().values())
+      if (mayBeAsked.test(peer)) ranks.put(peer.id(), view.lateness().distanceRank(peer.id()));
+    ranks.put(self, -1L);
+    List<NodeId> members = new ArrayList<>(ranks.keySet());
+    members.sort(Comparator.comparing(ranks::get));
+    return members;
+  }
+}

@@ -1,0 +1,13 @@
+package io.gramme.simulation.bulk;
+
+/** What the bulk clients count, to show that their histories contain it. */
+public enum BulkEvent {
+  /** Results of a batch that had to show an acknowledged version. */
+  PROMISED_KEYS_OF_BATCHES,
+  PROMISED_KEYS_OF_RANGES,
+  KEYS_LEFT_TO_SINGLE_READS,
+  RANGES_DURING_MOVES,
+  KEYS_DELETED_BY_RANGES,
+  /** Writes between the read of a range and its tombstones. */
+  WRITES_DURING_DELETES
+}
