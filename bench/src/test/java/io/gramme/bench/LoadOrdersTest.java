@@ -1,16 +1,20 @@
 package io.gramme.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.linesOf;
 
 import io.gramme.bench.orders.Cart;
+import io.gramme.bench.orders.Invoice;
 import io.gramme.bench.orders.Invoices;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 @Tag("tools")
@@ -30,6 +34,14 @@ class LoadOrdersTest {
     assertThat(output.toString()).contains("mismatches   0").contains("failed       0");
     assertThat(store.at(ORDER)).containsExactly(first().all().get(0).json());
     assertThat(store.at(CART)).containsExactly(cart().json());
+  }
+
+  @Test
+  void writesTheInvoicesBeyondTheLimitForAnImport(@TempDir Path folder) {
+    Path file = folder.resolve("others.jsonl");
+    assertThat(load("--others", file.toString())).as(output.toString()).isZero();
+    List<Invoice> all = Invoices.bundled().all();
+    assertThat(linesOf(file)).hasSize(all.size() - LIMIT).startsWith(all.get(LIMIT).json());
   }
 
   @Test

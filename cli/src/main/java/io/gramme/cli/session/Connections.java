@@ -16,6 +16,7 @@ final class Connections {
   private final Optional<LocalNode> local;
   private final ConnectionOptions options;
   private final Map<Boolean, Security> byLocality = new HashMap<>();
+  private final IdleConnections idle = new IdleConnections();
   private Optional<Credentials> user = Optional.empty();
 
   /**
@@ -37,6 +38,10 @@ final class Connections {
   Connections(Optional<LocalNode> local, ConnectionOptions options) {
     this.local = local;
     this.options = options;
+  }
+
+  IdleConnections idle() {
+    return idle;
   }
 
   /** Returns the same for the options of a command. */

@@ -12,7 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.hc.core5.http.HttpStatus;
 
 /**
- * Sends each request over a connection of its own. Thread-safe.
+ * Sends each request over a connection of its own, except those that {@link IdleConnections} suit.
+ * Thread-safe.
  *
  * @param connections the connection for each node
  * @param timeout the timeout of one request
@@ -98,10 +99,20 @@ public record HttpNodeClient(
   private ObjectResponse send(String node, String address, ObjectRequest request)
       throws NodeUnreachableException {
     Connections.Security security = connections.to(node);
+    boolean isOfSeries = IdleConnections.suit(request);
     boolean isSent = false;
-    try (NodeConnection connection = new NodeConnection(address, security.encryption(), timeout)) {
+    try {
+      Optional<NodeConnection> idle =
+          isOfSeries ? connections.idle().take(address) : Optional.empty();
+      NodeConnection connection =
+          idle.isPresent()
+              ? idle.get()
+              : new NodeConnection(address, security.encryption(), timeout);
       isSent = true;
-      return connection.exchange(request, security.credentials());
+      ObjectResponse response =
+          connection.exchange(request, security.credentials(), timeout, isOfSeries);
+      if (connection.isOpen()) connections.idle().add(address, connection);
+      return response;
     } catch (IOException e) {
       throw new NodeUnreachableException(
           "The node at " + address + " does not answer" + reason(e), isSent);

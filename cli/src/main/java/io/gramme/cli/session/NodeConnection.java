@@ -17,14 +17,18 @@ import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.DefaultConnectionReuseStrategy;
 import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.apache.hc.core5.http.message.MessageSupport;
+import org.apache.hc.core5.http.protocol.HttpCoreContext;
+import org.apache.hc.core5.util.Timeout;
 
 /**
- * A connection for one request. Most commands send only one. The HTTP client of the JDK serves them
- * too, but loads the classes of TLS and HTTP/2, which takes longer than all other steps together.
+ * A connection for one request at a time. Most commands send only one. The HTTP client of the JDK
+ * serves them too, but loads the classes of TLS and HTTP/2, which takes longer than all other steps
+ * together.
  */
 final class NodeConnection extends DefaultBHttpClientConnection {
 
@@ -42,7 +46,7 @@ final class NodeConnection extends DefaultBHttpClientConnection {
    *
    * @param address host and port
    * @param encryption the context for https; empty for http
-   * @param timeout the longest pause of a response
+   * @param timeout for the connection and its handshake, if it is below the usual one
    */
   NodeConnection(String address, Optional<SSLContext> encryption, Duration timeout)
       throws IOException {
@@ -60,7 +64,6 @@ final class NodeConnection extends DefaultBHttpClientConnection {
       socket.connect(new InetSocketAddress(host, port), connectMillis);
       socket.setSoTimeout(connectMillis);
       if (encryption.isPresent()) encrypt(encryption.get(), socket, host);
-      socket.setSoTimeout((int) timeout.toMillis());
     } catch (IOException e) {
       close();
       throw e;
@@ -78,11 +81,20 @@ final class NodeConnection extends DefaultBHttpClientConnection {
     bind(encrypted, socket);
   }
 
-  /** Sends the request and reads the whole response. */
-  ObjectResponse exchange(ObjectRequest request, Optional<Credentials> credentials)
+  /**
+   * Sends the request and reads the whole response.
+   *
+   * @param timeout the longest pause of the response
+   * @param staysOpen whether the connection stays open after a success, if the node permits that
+   */
+  ObjectResponse exchange(
+      ObjectRequest request, Optional<Credentials> credentials, Duration timeout, boolean staysOpen)
       throws IOException {
+    boolean isReusable = false;
     try {
+      setSocketTimeout(Timeout.of(timeout));
       ClassicHttpRequest message = message(request);
+      if (!staysOpen) message.addHeader("Connection", "close");
       credentials.ifPresent(each -> message.addHeader("Authorization", each.header()));
       sendRequestHeader(message);
       sendRequestEntity(message);
@@ -97,9 +109,15 @@ final class NodeConnection extends DefaultBHttpClientConnection {
       Map<String, String> headers = new HashMap<>();
       for (Header each : response.getHeaders())
         ObjectResponse.addHeader(headers, each.getName(), each.getValue());
+      isReusable =
+          staysOpen
+              && DefaultConnectionReuseStrategy.INSTANCE.keepAlive(
+                  message, response, HttpCoreContext.create());
       return new ObjectResponse(response.getCode(), headers, body);
     } catch (HttpException e) {
       throw new IOException("invalid HTTP/1.1 response: " + e.getMessage(), e);
+    } finally {
+      if (!isReusable) close();
     }
   }
 
@@ -117,7 +135,6 @@ final class NodeConnection extends DefaultBHttpClientConnection {
     ClassicHttpRequest message = new BasicClassicHttpRequest(request.method(), request.path());
     // The name of a network interface has a meaning only on this host.
     message.addHeader("Host", address.replaceFirst("%[^]]*", ""));
-    message.addHeader("Connection", "close");
     request.headers().forEach(message::addHeader);
     if (request.body().length > 0 || request.method().equals("PUT")) {
       message.addHeader("Content-Length", request.body().length);

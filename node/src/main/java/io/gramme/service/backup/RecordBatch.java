@@ -70,7 +70,7 @@ public record RecordBatch(List<Item> items, List<Long> revisions) {
     }
 
     private static boolean isOneLine(String text) {
-      return text.chars().noneMatch(c -> c == '\r' || c == '\n' || c == 0);
+      return text.indexOf('\r') < 0 && text.indexOf('\n') < 0 && text.indexOf(0) < 0;
     }
   }
 

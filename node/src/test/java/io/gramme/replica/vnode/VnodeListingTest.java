@@ -19,6 +19,8 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
+import io.gramme.replica.vnode.protocol.RangeProtocol.RangeRead;
+import io.gramme.replica.vnode.protocol.RangeProtocol.ReadRange;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.CreateVersion;
@@ -146,6 +148,32 @@ class VnodeListingTest {
     assertThat(list("default", "b", Blob.EMPTY, 1).isVerified()).isTrue();
     verified.markUnverified(7);
     assertThat(list("default", "b", Blob.EMPTY, 1).isVerified()).isFalse();
+  }
+
+  @Test
+  void rangeHasOnlyItsBucketAndNeedsAVerifiedReplica() {
+    for (String key : List.of("j", "k", "l")) put("default", "b", key);
+    put("default", "bb", "m");
+    assertThat(((RangeRead) rangeAfter("j")).entries())
+        .map(it -> it.name().text())
+        .containsExactly("k", "l");
+    verified.markUnverified(7);
+    assertThat(rangeAfter("j")).isInstanceOf(VnodeProtocol.Refused.class);
+  }
+
+  private Reply rangeAfter(String name) {
+    Bucket bucket = new Bucket("default", Blob.utf8("b"));
+    vnode.run(
+        new ReadRange(
+            1,
+            7,
+            VnodeProtocol.UNFENCED,
+            bucket,
+            Blob.utf8(name),
+            1_000,
+            NOW + 1,
+            replies.getRef()));
+    return replies.receiveMessage();
   }
 
   private List<String> keys(String bucket, int limit) {
