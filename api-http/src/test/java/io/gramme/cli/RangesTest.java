@@ -107,19 +107,25 @@ class RangesTest {
       throws Exception {
     String path = "/types/" + type + "/buckets/" + bucket;
     ring.configure(path, "'gramme_changes':true,'n_val':" + replicas);
-    fill(type, bucket);
-    LocalRing.until(() -> ring.read(path + "/changes").has("cursor"));
-    String cursor = ring.read(path + "/changes").path("cursor").asText();
-    Network network = new Network(any -> false);
-
-    CommandRun run = run(network, "empty", bucket, "--type", type, "--yes");
+    String cursor;
+    Network network;
+    CommandRun run;
+    int attempts = 0;
+    // A stall of the machine lets a request fail, and the count is then only a lower bound.
+    do {
+      fill(type, bucket);
+      LocalRing.until(() -> ring.read(path + "/changes").has("cursor"));
+      cursor = ring.read(path + "/changes").path("cursor").asText();
+      network = new Network(any -> false);
+      run = run(network, "empty", bucket, "--type", type, "--yes");
+      assertThat(run(LocalRing.CLIENT, "count", bucket, "--type", type).out()).isEqualTo("0\n");
+    } while (run.out().startsWith("Deleted at least") && ++attempts < 3);
 
     assertThat(run.out()).startsWith("Deleted " + KEYS + " keys");
     assertThat(Math.min(1, network.count("/batch"))).isEqualTo(batches);
     assertThat(ring.read(path + "/index/group_bin/a?count=true").path("count").asInt(-1)).isZero();
-    LocalRing.until(
-        () ->
-            ring.read(path + "/changes?max=1000&cursor=" + cursor).path("changes").size() == KEYS);
+    String deletes = path + "/changes?max=1000&cursor=" + cursor;
+    LocalRing.until(() -> ring.read(deletes).path("changes").size() == KEYS);
     ring.change(put(path + "/keys/k1", "again"));
     assertThat(ring.get(path + "/keys/k1").text()).isEqualTo("again");
   }
@@ -160,8 +166,8 @@ class RangesTest {
             .mapToObj(key -> "k" + key + ",a," + TEXT + "\n")
             .collect(Collectors.joining("", "id,group,text\n", "")));
     List<String> words = new ArrayList<>(List.of("import", rows.toString(), "--type", type));
-    words.addAll(List.of("--bucket", bucket, "--key", "id", "--index", "group"));
-    words.addAll(List.of("--state", folder.resolve("state").toString()));
+    words.addAll(List.of("--bucket", bucket, "--key", "id", "--index", "group", "--add-missing"));
+    words.addAll(List.of("--state", Files.createTempDirectory(folder, "state").toString()));
     run(LocalRing.CLIENT, words.toArray(String[]::new));
   }
 

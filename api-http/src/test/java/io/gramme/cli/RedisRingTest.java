@@ -99,7 +99,13 @@ class RedisRingTest {
       assertThat(minority.call("GET k1")).isEqualTo("old");
       ring.separate(1, 0, 2, 3, 4);
       assertThat(minority.isClosed()).isTrue();
-      assertThatThrownBy(() -> ring.connectRedis(1)).hasCauseInstanceOf(ConnectException.class);
+      // The operating system frees the port only when the thread that accepts has woken up.
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .untilAsserted(
+              () ->
+                  assertThatThrownBy(() -> ring.connectRedis(1).close())
+                      .hasCauseInstanceOf(ConnectException.class));
       awaitAllKeys(majority, "new");
     } finally {
       ring.separate(1);
