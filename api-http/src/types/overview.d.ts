@@ -41,6 +41,8 @@ interface Member {
   /** The port for Protocol Buffers; 0 if it is not open. */
   pb_port?: number;
   pb_connections?: number;
+  /** Absent if the member has no port for Redis clients. */
+  redis_port?: number;
   start_command: string;
   zone: string;
   state: string;

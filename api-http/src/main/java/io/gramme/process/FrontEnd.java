@@ -146,7 +146,9 @@ record FrontEnd(
         .toCompletableFuture()
         .join();
     RedisSettings own = redis.settings();
-    if (own.isOpen()) LOG.info("Serving Redis clients at {}:{}", own.host().inUrl(), own.port());
+    if (!own.isOpen()) return;
+    of.publishRedisPort(own.port());
+    LOG.info("Serving Redis clients at {}:{}", own.host().inUrl(), own.port());
   }
 
   /** The settings of HTTP that apply to the binary ports too. */

@@ -79,6 +79,9 @@ public record Gramme(
   /** The released names of commands, which stay as deprecated aliases. */
   private static final Map<String, String> DEPRECATED_NAMES = Map.of("create", "found");
 
+  /** The second names of options, which users know from other stores. */
+  private static final Map<String, String> OPTION_ALIASES = Map.of("--expires-in", "--ttl");
+
   private static final Action.Option NODE_OPTION =
       new Action.Option(
           "--node",
@@ -262,7 +265,9 @@ public record Gramme(
 
   /** Converts an option for the parser. */
   static OptionSpec option(Action.Option option) {
-    return OptionSpec.builder(option.name())
+    // The values of an option are stored under its longest name, so an alias must be shorter.
+    Stream<String> alias = Stream.ofNullable(OPTION_ALIASES.get(option.name()));
+    return OptionSpec.builder(Stream.concat(Stream.of(option.name()), alias).toArray(String[]::new))
         .paramLabel(option.label())
         .type(option.isFlag() ? boolean.class : option.hasManyValues() ? List.class : String.class)
         .auxiliaryTypes(option.isFlag() ? boolean.class : String.class)

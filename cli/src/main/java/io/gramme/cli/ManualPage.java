@@ -11,18 +11,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 
 /**
  * The manual page {@code gramme(1)}. It contains the texts that {@code --help} prints.
  *
  * @param overview the help text of {@code scripts/gramme}
- * @param commands the help text of each other command, by its name
+ * @param commands the help text of each command, by its name
  */
 record ManualPage(String overview, Map<String, String> commands) {
 
   private static final String BEGIN = "<<'TEXT'\n";
   private static final String END = "\nTEXT\n";
+  private static final String PART = "(?m)^\\[";
 
   ManualPage {
     commands = new TreeMap<>(commands);
@@ -39,8 +41,9 @@ record ManualPage(String overview, Map<String, String> commands) {
 
   /** Reads the help texts of the launcher and of this program. */
   static ManualPage of(Path launcher) throws IOException {
-    String script = Files.readString(launcher);
+    String script = Files.readString(launcher.resolveSibling("lib/help.sh"));
     int from = script.indexOf(BEGIN) + BEGIN.length();
+    List<String> parts = List.of(script.substring(from, script.indexOf(END, from)).split(PART));
     Gramme program =
         new Gramme(HttpNodeClient.withTimeout(Duration.ZERO, Optional.empty()), "127.0.0.1:8098");
     Map<String, String> commands = new TreeMap<>();
@@ -51,7 +54,19 @@ record ManualPage(String overview, Map<String, String> commands) {
             (name, each) ->
                 commands.put(
                     each.getCommandName(), each.getUsageMessage(CommandLine.Help.Ansi.OFF)));
-    return new ManualPage(script.substring(from, script.indexOf(END, from)), commands);
+    // The launcher runs these itself, or passes them on with other options.
+    for (String name : List.of("start", "run", "stop", "status", "doctor", "prepare"))
+      commands.put(name, helpOf(name, parts));
+    return new ManualPage(helpOf("overview", parts), commands);
+  }
+
+  /** Joins the parts whose first line names the command, as {@code usage} of the launcher does. */
+  private static String helpOf(String command, List<String> parts) {
+    return parts.stream()
+        .map(part -> part.split("]\n", 2))
+        .filter(part -> List.of(part[0].split(" ")).contains(command))
+        .map(part -> part[1])
+        .collect(Collectors.joining());
   }
 
   /** The page in the format of man. */

@@ -25,6 +25,8 @@ final class MistakenCommands {
       return Optional.of(
           "To watch a key: %1$s get --watch BUCKET/KEY%nTo follow a bucket: %1$s feed BUCKET --follow"
               .formatted(Program.NAME));
+    if (command.equals(Program.NAME) && words.indexOf("restart") == 0)
+      return Optional.of("To restart the node: %1$s stop && %1$s start".formatted(Program.NAME));
     return Optional.empty();
   }
 }

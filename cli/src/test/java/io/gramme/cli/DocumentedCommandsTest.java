@@ -29,7 +29,7 @@ class DocumentedCommandsTest {
           "`(?:scripts/)?gramme ([^`]+)`|(?m)(?:^ *|-- |\\$\\(|& )(?:scripts/|(?<=-- ))gramme ([^#`<\\n]+)");
 
   private static final Pattern LAUNCHER_COMMAND =
-      Pattern.compile("(start|run|stop|status|prepare|help|--help|start\\|.*)( .*)?");
+      Pattern.compile("(start|run|stop|status|prepare|version|help|--help|start\\|.*)( .*)?");
 
   private static final String OPTION = "(?<![\\w-])--?[a-z][a-z-]*";
 
@@ -105,7 +105,7 @@ class DocumentedCommandsTest {
 
   @Test
   void findsAllCommandsInHelpOfLauncher() throws IOException {
-    String help = Files.readString(ROOT.resolve("scripts/gramme"));
+    String help = ManualPage.of(ROOT.resolve("scripts/gramme")).overview();
     for (CommandLine command : line.getSubcommands().values()) {
       String name = command.getCommandName();
       assertThat(help).as(name).containsPattern("(?m)^  (.*[ ,])?" + name + "\\b");

@@ -3,11 +3,13 @@ package io.gramme.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("cluster")
 class ManualPageTest {
@@ -34,7 +36,23 @@ class ManualPageTest {
     assertThat(page.commands()).containsKeys("get", "commit", "backup", "restore", "completion");
     page.commands().values().forEach(help -> assertShows(shown, help));
     assertShows(shown, page.overview());
-    assertThat(Files.readString(LAUNCHER)).contains(page.overview());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "start", "run", "stop", "status", "doctor", "prepare"})
+  void launcherPrintsTheHelpOfOneCommandWithinEightyColumns(String command) throws Exception {
+    ManualPage page = ManualPage.of(LAUNCHER);
+    String help = command.isEmpty() ? page.overview() : page.commands().get(command);
+    assertThat(help.lines()).allMatch(line -> line.length() <= 80);
+    assertThat(help).containsOnlyOnce("Usage: scripts/gramme " + command);
+    for (String line : List.of("help " + command, command + " --help")) {
+      Process launcher = new ProcessBuilder("bash", "-c", LAUNCHER + " " + line).start();
+      String printed = new String(launcher.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      assertThat(launcher.waitFor()).isZero();
+      // The launcher calls itself "gramme" if the PATH finds it.
+      assertThat(printed.replace("scripts/", "").strip())
+          .isEqualTo(help.replace("scripts/", "").strip());
+    }
   }
 
   private static void assertShows(String page, String help) {

@@ -91,6 +91,18 @@ final class LauncherTest {
   }
 
   @Test
+  void acceptsTheSameOptionsInTheLauncherAndInTheProgram() throws Exception {
+    assertThat(type(START + " --conf=other --run=second")).matches(LauncherTest::isDone);
+    assertThat(type("scripts/gramme status --cluster --run second").text()).contains("bob");
+    Outcome absent = type("scripts/gramme status --watch --run=run");
+    assertThat(absent.exitCode()).isEqualTo(1);
+    String nowhere = "Not running (run directory " + INSTALLED.resolve("run") + ")";
+    assertThat(absent.text()).contains(nowhere);
+    assertThat(type("scripts/gramme stop").text()).contains(nowhere);
+    assertThat(type("scripts/gramme version").text()).startsWith("Gramme 0.");
+  }
+
+  @Test
   void leavesNoTemporaryFilesAndHidesItsOwn() throws Exception {
     assertThat(type("umask 000; " + START)).matches(LauncherTest::isDone);
     assertThat(type("scripts/gramme stop")).matches(LauncherTest::isDone);

@@ -192,6 +192,11 @@ public final class NodeServices {
     view.publishProtobufPort(port);
   }
 
+  /** Lets the overview name the port for Redis clients. */
+  public void publishRedisPort(int port) {
+    view.publishRedisPort(port);
+  }
+
   void changeBackupRate(long bytesPerSecond) {
     backups.changeRate(bytesPerSecond);
   }

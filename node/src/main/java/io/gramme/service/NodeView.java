@@ -68,6 +68,7 @@ public final class NodeView {
   private volatile TransfersView transfers = TransfersView.NONE;
   private volatile Optional<Instant> newestBackup = Optional.empty();
   private volatile ProtobufPort protobufPort = ProtobufPort.CLOSED;
+  private volatile Optional<Integer> redisPort = Optional.empty();
 
   /** The view of a node whose actors have published nothing yet. */
   public NodeView(SteadyClock time, HybridClock clock, Optional<NodeTls> tls) {
@@ -305,6 +306,15 @@ public final class NodeView {
 
   public ProtobufPort protobufPort() {
     return protobufPort;
+  }
+
+  public void publishRedisPort(int port) {
+    redisPort = Optional.of(port);
+  }
+
+  /** Empty if the node has no port for Redis clients. */
+  public Optional<Integer> redisPort() {
+    return redisPort;
   }
 
   /** TLS between nodes; empty without a certificate. */

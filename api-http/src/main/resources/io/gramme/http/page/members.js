@@ -112,6 +112,7 @@ function Row({ member, page, now, color, isChosen, choose }) {
         </button>
         <small>${isDown || !page ? member.http : html`<a href=${page}>${member.http}</a>`}${member.zone && `, ${member.zone}`}</small>
         ${member.pb_port !== undefined && html`<small class="port">${protobufPort(member)}</small>`}
+        ${member.redis_port !== undefined && html`<small class="port">Redis ${member.redis_port}</small>`}
       </th>
       <td class=${`state ${member.state.replace(' ', '-')}`}>${member.state}</td>
       <td data-label="Partitions owned" class="number">

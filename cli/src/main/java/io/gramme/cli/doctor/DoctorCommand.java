@@ -17,6 +17,7 @@ import io.gramme.config.Configuration;
 import io.gramme.config.ListeningAddress;
 import io.gramme.config.NodeSettings;
 import io.gramme.config.PbSettings;
+import io.gramme.config.RedisSettings;
 import io.gramme.config.SettingRefusedException;
 import io.gramme.core.model.Endpoint;
 import io.gramme.core.model.Host;
@@ -78,6 +79,7 @@ public final class DoctorCommand {
       ProtobufChecks protobuf = new ProtobufChecks(PbSettings.from(config));
       all.add(pid.isPresent() ? protobuf.ofRunning(session) : protobuf.beforeStart());
       protobuf.exposure(reader.host("http.host"), tls.isPresent()).ifPresent(all::add);
+      all.add(new RedisCheck(RedisSettings.from(config)).diagnose(pid.isPresent()));
       Path data = settings.get().dataDirectory();
       all.add(checks.disk(data));
       all.add(new EngineCheck(data, settings.get().storage().engine()).diagnose());

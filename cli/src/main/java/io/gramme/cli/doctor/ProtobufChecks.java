@@ -7,10 +7,7 @@ import io.gramme.config.SettingRefusedException;
 import io.gramme.core.model.Host;
 import io.gramme.documents.Documents;
 import io.gramme.documents.NodeSelf;
-import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.UnknownHostException;
 import java.util.Optional;
 
@@ -20,7 +17,6 @@ record ProtobufChecks(PbSettings settings) {
   private static final String CHECK = "protocol buffers";
   private static final String OTHER_PORT = "Set gramme.pb.port to a free port, or to 0 for none";
   private static final Diagnosis OFF = Diagnosis.good(CHECK, "off, because gramme.pb.port is 0");
-  private static final int TIMEOUT_MILLIS = 2_000;
 
   /** Checks whether a start can open the port. */
   Diagnosis beforeStart() {
@@ -79,21 +75,11 @@ record ProtobufChecks(PbSettings settings) {
     }
   }
 
-  /** It sends no frame, which a protected node would count as a rejected request. */
   private Diagnosis reachability(int port) {
-    try (Socket socket = new Socket()) {
-      InetAddress host =
-          settings.host().isWildcard()
-              ? InetAddress.getLoopbackAddress()
-              : InetAddress.getByName(settings.host().text());
-      socket.connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);
-      return Diagnosis.good(CHECK, address(port) + " accepts connections");
-    } catch (IOException e) {
-      return new Diagnosis(
-          CHECK,
-          address(port) + " accepts no connection: " + e.getMessage(),
-          "Open the port in the firewall. If gramme.pb.host has changed, restart the node.");
-    }
+    return new PortProbe(settings.host(), port)
+        .diagnose(
+            CHECK,
+            "Open the port in the firewall. If gramme.pb.host has changed, restart the node.");
   }
 
   private static boolean isLoopback(Host host) {

@@ -12,6 +12,7 @@ import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectPath;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
+import io.gramme.cli.terminal.Program;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -23,7 +24,8 @@ public final class DataTypeCommands {
   private static final String ADD = "add";
   private static final String REMOVE = "remove";
   private static final Option EXPIRES_IN =
-      new Option("--expires-in", "SECONDS", "Time for which the key lives at least; 0: for ever.");
+      new Option(
+          "--expires-in", "SECONDS", "The TTL: the key lives at least so long; 0: for ever.");
 
   private DataTypeCommands() {}
 
@@ -35,7 +37,7 @@ public final class DataTypeCommands {
     return Action.of(
             "counter",
             "Increments or decrements a counter. After an unknown outcome, read it with get before"
-                + " you repeat the command.",
+                + " you retry.",
             "counter increment pages/start 5 --type counters",
             List.of(
                 Argument.any(
@@ -62,7 +64,9 @@ public final class DataTypeCommands {
             "set add posts/post-1 news sport --type sets",
             List.of(Argument.any("add|remove BUCKET/KEY TEXT", "One or more elements.")),
             (session, parsed) -> {
-              require(parsed, 3, "set add|remove BUCKET/KEY TEXT...", ADD, REMOVE);
+              String usage =
+                  "set add|remove BUCKET/KEY TEXT... To write a value: %s put BUCKET/KEY VALUE";
+              require(parsed, 3, usage.formatted(Program.NAME), ADD, REMOVE);
               ObjectNode operation = NodeSession.document();
               ArrayNode elements = operation.putArray(parsed.first() + "_all");
               parsed.arguments().stream().skip(2).forEach(elements::add);

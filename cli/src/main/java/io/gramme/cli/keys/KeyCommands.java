@@ -47,7 +47,7 @@ public final class KeyCommands {
   static final Option CONTENT_TYPE =
       new Option("--content-type", "TYPE", "Content type of the value (default: by file name).");
   static final Option EXPIRES_IN =
-      new Option("--expires-in", "SECONDS", "Time until the value is deleted; 0: never.");
+      new Option("--expires-in", "SECONDS", "The TTL of the value; 0: none.");
   static final Option INDEX =
       Option.repeated(
           "--index", "NAME=TERM", "An index entry; NAME ends in _bin or _int. Can be repeated.");
@@ -299,8 +299,14 @@ public final class KeyCommands {
   /** Keeps the text of the node if it has one, for example about an unknown bucket type. */
   static NodeResponse notFound(ObjectResponse response, ObjectPath objectPath) {
     return response.text().isBlank() || response.isNotFound()
-        ? NodeResponse.text(404, "There is nothing at " + objectPath + ".")
+        ? NodeResponse.text(404, absence(objectPath))
         : response.refusal();
+  }
+
+  /** Names the type too, because a key of another type is easily taken for a lost one. */
+  static String absence(ObjectPath key) {
+    return "There is nothing at %s. The bucket type is %s; --type selects another."
+        .formatted(key, key.type());
   }
 
   private static ObjectRequest withContext(ObjectRequest request, ParsedArguments parsed) {
@@ -316,12 +322,12 @@ public final class KeyCommands {
     boolean isExplained = parsed.has(EXPLAIN.name());
     ObjectResponse response =
         session.exchange(isExplained ? request.with("X-Gramme-Explain", "true") : request);
-    if (isExplained) exchecked(response, session.console());
+    if (isExplained) printExplanation(response, session.console());
     return response;
   }
 
   /** Prints the explanation to the error stream, because the value can go to a pipe. */
-  private static void exchecked(ObjectResponse response, Console console) {
+  private static void printExplanation(ObjectResponse response, Console console) {
     String header = response.header("x-gramme-explain").orElse("");
     new Explanation(header).lines().forEach(console::errorLine);
   }

@@ -82,7 +82,7 @@ record KeyWatch(
       console.line(
           (hasValue(response) ? KeyContents.of(response).tree() : absent(response)).toString());
     } else if (!hasValue(response)) {
-      console.errorLine("There is nothing at " + key + ".");
+      console.errorLine(KeyCommands.absence(key));
     } else {
       KeyContents contents = KeyContents.of(response);
       contents

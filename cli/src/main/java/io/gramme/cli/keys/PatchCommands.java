@@ -32,14 +32,14 @@ public final class PatchCommands {
   private static Action renew() {
     return Action.of(
             "renew",
-            "Extends the lifetime of a value. It never creates a key, undoes a write or delete, or"
-                + " shortens a lifetime.",
+            "Extends the TTL of a value. It never creates a key, undoes a write or delete, or"
+                + " shortens a TTL.",
             "renew --type shop --expires-in 1800 --print sessions/4f2a",
             List.of(KeyCommands.KEY),
             (session, parsed) ->
                 described("Renewed", send(session, parsed, request(parsed)), parsed),
             new KeyCommands.ValueFormatter())
-        .with(lifetime("The lifetime from now (default: that of the bucket)."), PRINT)
+        .with(lifetime("The TTL from now (default: that of the bucket)."), PRINT)
         .with(KeyCommands.TYPE, KeyCommands.TIMEOUT, KeyCommands.ENCODED);
   }
 
@@ -69,7 +69,7 @@ public final class PatchCommands {
                 Argument.optional("AMOUNT", "A whole number, also a negative one (default: 1).")),
             PatchCommands::add,
             PatchCommands::number)
-        .with(lifetime("The lifetime, if the command creates the key."))
+        .with(lifetime("The TTL, if the command creates the key."))
         .with(KeyCommands.TYPE, KeyCommands.TIMEOUT, KeyCommands.ENCODED);
   }
 

@@ -16,8 +16,6 @@ import io.gramme.cli.session.ObjectPath;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
 import io.gramme.cli.terminal.JsonOutline;
-import io.gramme.cli.terminal.Program;
-import io.gramme.cli.terminal.Table;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.cluster.buckets.IneffectiveProperty;
 import io.gramme.core.model.DataType;
@@ -38,17 +36,6 @@ public final class TypeCommands {
       Option.flag("--force", "Create the type although a property looks like a misspelt datatype.");
   private static final Option WAIT =
       new Option("--wait", "SECONDS", "Time for the replicas of a consistent type to enrol (60).");
-  private static final List<String> COLUMNS =
-      List.of(
-          "n_val",
-          "r",
-          "w",
-          "dw",
-          "allow_mult",
-          "last_write_wins",
-          "gramme_durability",
-          "datatype",
-          "gramme_consistent");
   private static final String CREATE = "create";
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -65,7 +52,8 @@ public final class TypeCommands {
             "types",
             List.of(Argument.any("create TYPE NAME=VALUE", "The new type and its properties.")),
             TypeCommands::listOrCreate,
-            tree -> tree.has("types") ? table(tree.path("types")) : Action.confirmation(tree))
+            tree ->
+                tree.has("types") ? TypeTable.lines(tree.path("types")) : Action.confirmation(tree))
         .withExample("types create carts n_val=3 allow_mult=true")
         .withExample("types create names gramme_consistent=true")
         .with(FORCE, WAIT);
@@ -89,7 +77,7 @@ public final class TypeCommands {
 
   private static NodeResponse listOrCreate(NodeSession session, ParsedArguments parsed)
       throws NodeUnreachableException {
-    if (parsed.arguments().isEmpty()) return list(session, parsed);
+    if (parsed.arguments().isEmpty()) return show(session, "/admin/bucket-types");
     if (!parsed.first().equals(CREATE) || parsed.arguments().size() < 2)
       throw new IllegalArgumentException("types, or types create TYPE NAME=VALUE");
     List<String> changes = parsed.arguments().subList(2, parsed.arguments().size());
@@ -105,19 +93,8 @@ public final class TypeCommands {
     ObjectRequest request = ObjectRequest.of("POST", "/types/" + type);
     EnrolmentWait wait = new EnrolmentWait(session, waitOf(parsed));
     NodeResponse created =
-        store(session, request, properties, "The type " + parsed.second() + " is there");
+        store(session, request, properties, "The bucket type " + parsed.second() + " exists");
     return created.isDone() && isConsistent(properties) ? afterEnrolment(created, wait) : created;
-  }
-
-  private static NodeResponse list(NodeSession session, ParsedArguments parsed)
-      throws NodeUnreachableException {
-    NodeResponse types = show(session, "/admin/bucket-types");
-    if (types.isDone() && !parsed.has(Program.JSON))
-      session
-          .console()
-          .errorLine(
-              "The dw of a type causes no sync. gramme_durability=sync does, or the dw of a request.");
-    return types;
   }
 
   private static Duration waitOf(ParsedArguments parsed) {
@@ -247,18 +224,5 @@ public final class TypeCommands {
     } catch (JsonProcessingException e) {
       return TextNode.valueOf(text);
     }
-  }
-
-  private static List<String> table(JsonNode types) {
-    List<String> headings = new ArrayList<>(COLUMNS);
-    headings.add(0, "type");
-    Table table = Table.of(headings.toArray(String[]::new));
-    for (JsonNode each : types) {
-      List<Object> row = new ArrayList<>();
-      row.add(each.path("name").asText());
-      for (String name : COLUMNS) row.add(each.path("props").path(name).asText());
-      table = table.row(row.toArray());
-    }
-    return table.lines();
   }
 }

@@ -34,7 +34,8 @@ public record Explanation(String header) {
       table =
           table.row(
               each.path("ms").asText(),
-              each.path("event").asText(),
+              // A node of an earlier version sends only the deprecated field.
+              each.path(each.has("type") ? "type" : "event").asText(),
               each.path("node").asText(),
               each.path("detail").asText());
     List<String> lines = new ArrayList<>(table.lines());

@@ -202,7 +202,10 @@ class KeyCommandsTest {
     assertThat(runner.run("get", "notes/monday")).isEqualTo(1);
     assertThat(runner.run("del", "notes/monday")).isEqualTo(1);
     assertThat(runner.out()).isEmpty();
-    assertThat(runner.err()).isEqualTo("There is nothing at notes/monday.\n".repeat(2));
+    assertThat(runner.err())
+        .isEqualTo(
+            "There is nothing at notes/monday. The bucket type is default; --type selects another.\n"
+                .repeat(2));
   }
 
   @Test
@@ -238,7 +241,7 @@ class KeyCommandsTest {
   void printsExplanationToErrorStream() {
     String header =
         "{\"events\":[{\"ms\":0.3,\"event\":\"asked\",\"node\":\"n2\"},"
-            + "{\"ms\":1.25,\"event\":\"answered\",\"node\":\"n2\",\"detail\":\"1 version\"}],"
+            + "{\"ms\":1.25,\"type\":\"answered\",\"event\":\"old\",\"node\":\"n2\",\"detail\":\"1 version\"}],"
             + "\"cut\":4}";
     runner.nodes.respond(
         "GET " + NOTE, CommandRunner.response(200, "bread", "x-gramme-explain", header));

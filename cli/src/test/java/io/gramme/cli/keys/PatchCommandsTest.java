@@ -16,7 +16,7 @@ class PatchCommandsTest {
   void renewStatesTheLifetimeThatTheValueHasAndWarnings() {
     runner.nodes.respond(
         KEY, response(204, "", "x-gramme-expires-in", "12", "x-gramme-warning", "not renewed"));
-    assertThat(runner.run("renew", "b/k", "--expires-in", "1800")).isZero();
+    assertThat(runner.run("renew", "b/k", "--ttl", "1800")).isZero();
     assertThat(runner.nodes.requests()).containsExactly(KEY + " X-Gramme-Expires-In: 1800");
     assertThat(runner.out()).contains("It expires in 12 s.");
     assertThat(runner.err()).contains("not renewed");

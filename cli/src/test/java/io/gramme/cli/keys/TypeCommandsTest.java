@@ -22,11 +22,18 @@ class TypeCommandsTest {
             + "\"dw\":\"quorum\",\"allow_mult\":true,\"last_write_wins\":false,"
             + "\"gramme_durability\":\"os\"}},{\"name\":\"visits\",\"props\":{\"n_val\":3,\"r\":2,"
             + "\"w\":2,\"dw\":1,\"allow_mult\":true,\"last_write_wins\":false,"
-            + "\"gramme_durability\":\"os\",\"datatype\":\"counter\"}}]}");
+            + "\"gramme_durability\":\"os\",\"datatype\":\"counter\"}},"
+            + "{\"name\":\"default\",\"props\":{\"n_val\":3,\"r\":2,\"w\":2,\"allow_mult\":false,"
+            + "\"last_write_wins\":false,\"gramme_durability\":\"os\"}},"
+            + "{\"name\":\"redis\",\"props\":{\"n_val\":3,\"r\":1,\"w\":1,"
+            + "\"gramme_consensus\":\"paxos\",\"gramme_durability\":\"os\"}}]}");
     assertThat(runner.run("types")).isZero();
     assertThat(runner.out().lines().skip(1).map(line -> line.replaceAll(" +", " ")))
         .containsExactly(
-            "siblings 3 quorum 2 quorum true false os", "visits 3 2 2 1 true false os counter");
+            "siblings values kept as siblings 3 quorum 2 os",
+            "visits counter merged 3 2 2 os",
+            "default values last one wins 3 2 2 os",
+            "redis values one at a time 3 majority majority sync");
   }
 
   @ParameterizedTest

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param lastBackupMillis in milliseconds since 1970; empty without a backup
  * @param pbPort its port for Protocol Buffers; 0 if it is not open
  * @param pbConnections the open connections at that port
+ * @param redisPort its port for Redis clients; empty if it has none
  * @param indexBuild empty if its secondary indexes need no build
  */
 public record MemberFigures(
@@ -35,10 +36,12 @@ public record MemberFigures(
     Optional<Long> lastBackupMillis,
     Optional<Integer> pbPort,
     Optional<Integer> pbConnections,
+    Optional<Integer> redisPort,
     Optional<IndexBuild> indexBuild) {
 
   static final MemberFigures NONE =
       new MemberFigures(
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),

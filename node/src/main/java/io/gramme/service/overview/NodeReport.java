@@ -312,6 +312,7 @@ public final class NodeReport {
         newestBackupMillis(),
         Optional.of(protobuf.number()),
         Optional.of(protobuf.connections().getAsInt()),
+        sources.view().redisPort(),
         indexBuild());
   }
 
