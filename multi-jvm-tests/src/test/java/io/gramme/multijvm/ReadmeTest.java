@@ -21,9 +21,7 @@ record ReadmeTest(DocumentationRun run) {
 
   @Test
   void demoFindsEveryOrderAndServesWithoutOneNode() {
-    List<String> lines = run.markAsTyped(README.block("scripts/demo"));
-    List<Outcome> outcomes = lines.stream().limit(3).map(run::typed).toList();
-    assertThat(outcomes.get(0).text())
+    assertThat(Manual.last(run.typed(README.block("scripts/demo"))))
         .contains(
             "200 invoices",
             "mismatches   0",
@@ -31,7 +29,12 @@ record ReadmeTest(DocumentationRun run) {
             run.shell().http(1),
             run.shell().http(2))
         .containsPattern("ten largest orders.*\\n.*\\n(\\d+\\t\\d+\\n){10}\\n");
-    assertThat(outcomes.get(2).text().lines())
+    List<String> lines = run.markAsTyped(README.block("scripts/gramme put"));
+    List<Outcome> outcomes = lines.stream().limit(6).map(run::typed).toList();
+    assertThat(outcomes.get(2).text()).contains("milk", "bread");
+    assertThat(outcomes.get(5).text().strip()).isEqualTo("milk, bread");
+    assertThat(run.type(lines.get(6)).exit()).isEqualTo(3);
+    assertThat(run.typed(lines.get(7)).text().lines())
         .allMatch(line -> line.contains("\"customer\":\"13047\""))
         .map(Manual::keyOf)
         .containsExactly("536367", "536368", "536369");
@@ -42,7 +45,7 @@ record ReadmeTest(DocumentationRun run) {
     assertThat(run.typed("scripts/load-orders").text())
         .contains("100 invoices", "mismatches   0")
         .doesNotContain(run.shell().http(1));
-    lines.stream().skip(3).forEach(run::typed);
+    lines.stream().skip(8).forEach(run::typed);
   }
 
   @Test

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The shops of the README. They restart all nodes, so they have a cluster of their own. */
+/** The shops of "Redis clients". They restart all nodes, so they have a cluster of their own. */
 @Tag("long")
-class ReadmeSessionsTest {
+class ManualShopsTest {
 
   private final Ports ports = Ports.free();
 
@@ -37,9 +37,9 @@ class ReadmeSessionsTest {
 
   /** Maven has installed the libraries. The shops take the ports of two further nodes. */
   private String commands() {
-    Document readme = Document.read(Manual.ROOT, "README.md");
+    Document page = Document.read(Manual.ROOT, "docs/use/redis.md");
     return Stream.of("scripts/dev-cluster stop", "visit()")
-        .flatMap(beginning -> readme.block(beginning).lines().stream())
+        .flatMap(beginning -> page.block(beginning).lines().stream())
         .filter(line -> !line.startsWith("npm ci"))
         .collect(Collectors.joining("\n"))
         .replaceAll("\\b6379\\b", Integer.toString(ports.redis(0)))
