@@ -54,6 +54,7 @@
         <include>SECURITY.md</include>
         <!-- Pages in docs/ link to these. -->
         <include>CONTRIBUTING.md</include>
+        <include>CHANGELOG.md</include>
         <include>bench/scenarios.conf</include>
         <include>packaging/chart/**</include>
         <include>examples/riak/*</include>
