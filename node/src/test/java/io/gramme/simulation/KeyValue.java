@@ -27,6 +27,7 @@ import io.gramme.service.bulk.BulkReads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -113,7 +114,7 @@ public record KeyValue(NodeProcess process) {
             machine.ring(),
             machine.catalog(),
             process.repair.sessions.raised(),
-            process.world.random.shuffled(machine.ring().participants()),
+            process.world.random.shuffled(new TreeSet<>(machine.ring().participants())),
             process.node.clock().time());
     BulkReads.of(situation, bucket).map(request).ifPresent(process.requests::run);
   }
