@@ -70,6 +70,7 @@ final class ExportFile implements ExportTarget {
   private final FileChannel channel;
   private Optional<Position> start = Optional.empty();
   private String began = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
+  private boolean isRenamed;
 
   private ExportFile(Path path, Subject subject) throws IOException {
     this.path = path;
@@ -160,6 +161,7 @@ final class ExportFile implements ExportTarget {
     try {
       append(lines);
       Files.move(partial, path, StandardCopyOption.ATOMIC_MOVE);
+      isRenamed = true;
       Files.deleteIfExists(checkpoint.path());
       new DurableFolder(path.toAbsolutePath().getParent()).sync();
     } catch (IOException e) {
@@ -190,7 +192,7 @@ final class ExportFile implements ExportTarget {
   @Override
   public void close() {
     try (channel) {
-      if (channel.size() == 0) Files.delete(partial);
+      if (!isRenamed && channel.size() == 0) Files.delete(partial);
     } catch (IOException e) {
       throw failed(partial, e);
     }
