@@ -26,8 +26,8 @@ import io.gramme.service.backup.RecordBatch;
 import io.gramme.service.bulk.BulkReads;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
