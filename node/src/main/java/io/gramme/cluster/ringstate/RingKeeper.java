@@ -4,7 +4,6 @@ import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.cluster.liveness.PeerProbe;
 import io.gramme.cluster.liveness.Peers;
-import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.cluster.ringstate.RingProtocol.Adopt;
 import io.gramme.cluster.ringstate.RingProtocol.ChangesStaged;
 import io.gramme.cluster.ringstate.RingProtocol.Clear;
@@ -78,7 +77,8 @@ public final class RingKeeper
   public static final String PATH = "ring";
 
   /** Messages that stay inside the node. */
-  public sealed interface Command extends RingProtocol.Command {}
+  public sealed interface Command extends RingProtocol.Command
+      permits PeersChanged, MergeDelta, PlanBuilt, Arbitrated, IdentityChecks.Message {}
 
   /** The reachable peers or their addresses have changed. */
   public record PeersChanged(Peers peers) implements Command {}
@@ -98,25 +98,6 @@ public final class RingKeeper
   private record Arbitrated(
       Arbiter arbiter, RingDelta delta, Optional<VersionDecided> reply, ActorRef<Outcome> client)
       implements Command {}
-
-  /** The earlier address of a node was probed. */
-  private record OldAddressProbed(Newcomer newcomer, int probesLeft, Optional<ProbeAnswer> answer)
-      implements Command {}
-
-  /** It is time to probe the earlier address of a node again. */
-  private record OldAddressDue(Newcomer newcomer, int probesLeft) implements Command {}
-
-  /** It is time to check which rejected processes still run. */
-  private record RejectedDue() implements Command {}
-
-  private record RejectedProbed(NodeDescriptor process, boolean hasAnswered) implements Command {}
-
-  /** A node whose address has changed, and the next steps for both results of the probe. */
-  private record Newcomer(
-      NodeDescriptor descriptor,
-      AddressBook.Moved before,
-      Function<RingState, Effect<EncodedRingDelta, RingState>> whenAccepted,
-      Consumer<String> whenRefused) {}
 
   /**
    * The dependencies of the actor.
@@ -146,17 +127,6 @@ public final class RingKeeper
 
   private static final int SNAPSHOT_EVERY = 100;
 
-  /** The unanswered probes after which a node with another directory takes a member's place. */
-  private static final int PROBES_BEFORE_OTHER_DIRECTORY = 6;
-
-  /**
-   * A member that moves with its directory waits for fewer: in containers, each restart is a move.
-   */
-  private static final int PROBES_BEFORE_SAME_DIRECTORY = 2;
-
-  private static final Duration PROBE_PAUSE = Duration.ofMillis(500);
-  private static final Duration PROBE_REJECTED_EVERY = Duration.ofSeconds(2);
-
   /** For changes that peers and transfers send again if they were not stored. */
   private static final Consumer<JournalError> IGNORED = reason -> {};
 
@@ -164,6 +134,7 @@ public final class RingKeeper
   private final Dependencies dependencies;
   private final NodeRefs<RingGossip.Command> gossips;
   private final RingRules rules;
+  private final IdentityChecks identities;
 
   /**
    * Receives the error if the current event is not stored. The journal writes one event at a time.
@@ -173,8 +144,6 @@ public final class RingKeeper
   /** For each node, the last start before the one in the address book. */
   private final Map<NodeId, Long> earlierStarts = new HashMap<>();
 
-  private final RejectedProcesses rejected = new RejectedProcesses();
-  private boolean isProbingRejected;
   private Peers peers = Peers.NONE;
   private Optional<Ring> published = Optional.empty();
 
@@ -193,6 +162,7 @@ public final class RingKeeper
     this.dependencies = dependencies;
     this.gossips = NodeRefs.ofPeers(RingGossip.PATH, context.getSystem());
     this.rules = new RingRules(dependencies.self());
+    this.identities = new IdentityChecks(context, Effect(), dependencies, rules);
   }
 
   @Override
@@ -245,10 +215,7 @@ public final class RingKeeper
         .onCommand(Arbitrated.class, this::onArbitrated)
         .onCommand(PublishMark.class, this::onPublishMark)
         .onCommand(Introduce.class, this::onIntroduce)
-        .onCommand(OldAddressProbed.class, this::onOldAddressProbed)
-        .onCommand(OldAddressDue.class, this::onOldAddressDue)
-        .onCommand(RejectedDue.class, this::onRejectedDue)
-        .onCommand(RejectedProbed.class, this::onRejectedProbed)
+        .onCommand(IdentityChecks.Message.class, identities::onMessage)
         .onCommand(MergeDelta.class, this::onMergeDelta)
         .onCommand(PeersChanged.class, this::onPeersChanged)
         .build();
@@ -266,11 +233,9 @@ public final class RingKeeper
         .build();
   }
 
-  /** A restart of the actor can lose the message that continues the probes. */
   private void onRecovered(RingState state) {
     publish(state);
-    isProbingRejected = false;
-    publishRejected();
+    identities.onRecovered();
   }
 
   private void onNotStored(JournalError reason) {
@@ -306,7 +271,7 @@ public final class RingKeeper
     Decision decision = rules.meet(state, meet.member(), meet.snapshot());
     if (decision instanceof Refuse)
       return perform(state, decision, meet.replyTo(), RingKeeper::adopted);
-    return checkIdentity(
+    return identities.check(
         state,
         meet.member(),
         now -> perform(now, decision, meet.replyTo(), RingKeeper::adopted),
@@ -337,7 +302,7 @@ public final class RingKeeper
 
   private Effect<EncodedRingDelta, RingState> onStageNewcomer(
       RingState state, StageNewcomer stage) {
-    return checkIdentity(
+    return identities.check(
         state,
         stage.newcomer(),
         now ->
@@ -463,7 +428,7 @@ public final class RingKeeper
     ActorRef<IntroductionReply> replyTo = introduce.replyTo();
     NodeId self = dependencies.self().id();
     NodeDescriptor newcomer = introduce.candidate();
-    return checkIdentity(
+    return identities.check(
         state,
         newcomer,
         now ->
@@ -478,106 +443,6 @@ public final class RingKeeper
                             earlierStarts.getOrDefault(newcomer.id(), 0L),
                             dependencies.syncMarks().applyAsLong(newcomer.directoryId())))),
         message -> replyTo.tell(new IntroductionReply(self, message)));
-  }
-
-  private Effect<EncodedRingDelta, RingState> checkIdentity(
-      RingState state,
-      NodeDescriptor descriptor,
-      Function<RingState, Effect<EncodedRingDelta, RingState>> whenAccepted,
-      Consumer<String> whenRefused) {
-    AddressBook.IdentityCheck check = rules.checkIdentity(state, descriptor);
-    if (check instanceof AddressBook.Accepted) return whenAccepted.apply(state);
-    if (check instanceof AddressBook.Moved moved) {
-      Newcomer newcomer = new Newcomer(descriptor, moved, whenAccepted, whenRefused);
-      Optional<String> earlier = rejected.reason(descriptor);
-      if (earlier.isPresent()) return reject(newcomer, earlier.get());
-      return probeOldAddress(newcomer, probesFor(state, newcomer));
-    }
-    whenRefused.accept(((AddressBook.Stale) check).message());
-    return Effect().none();
-  }
-
-  /** A node that is only staged has no place to lose, and its request has a short timeout. */
-  private static int probesFor(RingState state, Newcomer newcomer) {
-    NodeId id = newcomer.descriptor().id();
-    if (state.ring().filter(ring -> ring.participants().contains(id)).isEmpty()) return 1;
-    return newcomer.before().hasSameDirectory(newcomer.descriptor())
-        ? PROBES_BEFORE_SAME_DIRECTORY
-        : PROBES_BEFORE_OTHER_DIRECTORY;
-  }
-
-  private Effect<EncodedRingDelta, RingState> probeOldAddress(Newcomer newcomer, int probes) {
-    context.pipeToSelf(
-        dependencies.probe().probe(newcomer.before().known().http(), dependencies.self().id()),
-        (answer, failure) ->
-            new OldAddressProbed(
-                newcomer, probes - 1, failure == null ? answer : Optional.empty()));
-    return Effect().none();
-  }
-
-  private Effect<EncodedRingDelta, RingState> onOldAddressDue(RingState state, OldAddressDue due) {
-    return probeOldAddress(due.newcomer(), due.probesLeft());
-  }
-
-  /** The answer of another node shows at once that the earlier start has left its address. */
-  private Effect<EncodedRingDelta, RingState> onOldAddressProbed(
-      RingState state, OldAddressProbed probed) {
-    Newcomer newcomer = probed.newcomer();
-    NodeDescriptor descriptor = newcomer.descriptor();
-    boolean isOutdated =
-        !rules.checkIdentity(state, descriptor).equals(newcomer.before())
-            || rejected.reason(descriptor).isPresent();
-    if (isOutdated)
-      return checkIdentity(state, descriptor, newcomer.whenAccepted(), newcomer.whenRefused());
-    if (probed.answer().filter(it -> newcomer.before().isStillRunning(descriptor, it)).isPresent())
-      return reject(newcomer, newcomer.before().message(descriptor));
-    if (probed.answer().isPresent() || probed.probesLeft() == 0)
-      return newcomer.whenAccepted().apply(state);
-    context.scheduleOnce(
-        PROBE_PAUSE, context.getSelf(), new OldAddressDue(newcomer, probed.probesLeft()));
-    return Effect().none();
-  }
-
-  private Effect<EncodedRingDelta, RingState> reject(Newcomer newcomer, String reason) {
-    NodeDescriptor process = newcomer.descriptor();
-    if (rejected.reason(process).isEmpty())
-      context
-          .getLog()
-          .warn(
-              "Rejected the process at {}: node {} runs at {}",
-              process.http(),
-              process.id(),
-              newcomer.before().known().http());
-    rejected.add(process, reason);
-    publishRejected();
-    newcomer.whenRefused().accept(reason);
-    return Effect().none();
-  }
-
-  private Effect<EncodedRingDelta, RingState> onRejectedDue(RingState state, RejectedDue due) {
-    isProbingRejected = false;
-    for (NodeDescriptor process : rejected.running())
-      context.pipeToSelf(
-          dependencies.probe().probe(process.http(), dependencies.self().id()),
-          (answer, failure) ->
-              new RejectedProbed(
-                  process, failure == null && answer.filter(it -> it.isFrom(process)).isPresent()));
-    return Effect().none();
-  }
-
-  private Effect<EncodedRingDelta, RingState> onRejectedProbed(
-      RingState state, RejectedProbed probed) {
-    rejected.onProbed(probed.process(), probed.hasAnswered());
-    publishRejected();
-    return Effect().none();
-  }
-
-  private void publishRejected() {
-    List<NodeDescriptor> running = rejected.running();
-    dependencies.rejected().accept(running);
-    if (running.isEmpty() || isProbingRejected) return;
-    isProbingRejected = true;
-    context.scheduleOnce(PROBE_REJECTED_EVERY, context.getSelf(), new RejectedDue());
   }
 
   private Effect<EncodedRingDelta, RingState> onMergeDelta(RingState state, MergeDelta delta) {

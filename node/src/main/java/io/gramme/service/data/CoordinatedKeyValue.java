@@ -5,8 +5,6 @@ import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.datatypes.Operation;
 import io.gramme.core.datatypes.OperationFormat;
-import io.gramme.core.datatypes.StateAsValue;
-import io.gramme.core.merkle.EntryDigest;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.DataTypeUpdate;
 import io.gramme.core.model.Key;
@@ -35,11 +33,8 @@ import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.request.coordination.WritePlan;
 import io.gramme.request.coordination.read.ReadTargets;
 import io.gramme.request.coordination.running.Coordinators;
-import io.gramme.request.coordination.running.DigestCheck;
-import io.gramme.request.coordination.running.RequestScope;
 import io.gramme.service.NodeView;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -56,9 +51,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
  */
 public final class CoordinatedKeyValue implements KeyValue {
 
-  private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(5);
-
   private final NodeView view;
+  private final Planners planners;
   private final ActorRef<Coordinators.Command> coordinators;
   private final ConsensusRequests consensus;
   private final AwaitedRequests awaited;
@@ -81,6 +75,7 @@ public final class CoordinatedKeyValue implements KeyValue {
       NodeStats stats,
       LongSupplier wallMillis) {
     this.view = view;
+    this.planners = new Planners(view);
     this.coordinators = coordinators;
     this.consensus = consensus;
     this.figures = new RequestFigures(stats);
@@ -95,6 +90,7 @@ public final class CoordinatedKeyValue implements KeyValue {
 
   private CoordinatedKeyValue(CoordinatedKeyValue other, boolean isMeasured, boolean sharesReads) {
     this.view = other.view;
+    this.planners = other.planners;
     this.coordinators = other.coordinators;
     this.consensus = other.consensus;
     this.figures = other.figures;
@@ -119,38 +115,7 @@ public final class CoordinatedKeyValue implements KeyValue {
 
   @Override
   public ChangeCheck changeCheck(Key key, Siblings read) {
-    if (read.memoryBytes() <= RequestScope.LARGE_BYTES) return ChangeCheck.NONE;
-    EntryDigest known = EntryDigest.of(key, read);
-    long expiryMillis = read.firstExpiryMillis().orElse(Long.MAX_VALUE);
-    return () ->
-        checkPlan(key, known)
-            .filter(plan -> nowMillis() < expiryMillis)
-            .map(this::check)
-            .orElseGet(ChangeCheck.NONE::isUnchanged);
-  }
-
-  private Optional<DigestCheck.Plan> checkPlan(Key key, EntryDigest known) {
-    Optional<RequestPlanner> planner = planner(key);
-    if (planner.isEmpty()) return Optional.empty();
-    int replicas = planner.get().bucket().replicas();
-    int primaries = Math.min(replicas, planner.get().ring().participants().size());
-    return targets(key)
-        .filter(it -> it.primaries().size() > primaries / 2)
-        .map(it -> new DigestCheck.Plan(key, known, replicas, it));
-  }
-
-  private CompletionStage<Boolean> check(DigestCheck.Plan plan) {
-    return awaited.ask(
-        CHECK_TIMEOUT,
-        false,
-        replyTo ->
-            coordinators.tell(
-                new Coordinators.Run(
-                    CHECK_TIMEOUT,
-                    0,
-                    Trace.NONE,
-                    (host, scope) -> new DigestCheck(host, scope, plan, replyTo),
-                    refusal -> replyTo.accept(false))));
+    return new ChangeChecks(planners, coordinators, awaited, wallMillis).of(key, read);
   }
 
   @Override
@@ -171,31 +136,15 @@ public final class CoordinatedKeyValue implements KeyValue {
 
   @Override
   public CompletionStage<ReadOutcome> get(Key key, ReadOptions options) {
-    return getState(key, options).thenApply(outcome -> withCounterAsValue(key, outcome));
-  }
-
-  private ReadOutcome withCounterAsValue(Key key, ReadOutcome outcome) {
-    return outcome instanceof ReadOutcome.Found found && isOldCounter(key, found.siblings())
-        ? found.showing(StateAsValue.ofCounter(found.siblings()))
-        : outcome;
-  }
-
-  private WriteOutcome withCounterAsValue(Key key, WriteOutcome outcome) {
-    return outcome instanceof WriteOutcome.Written written && isOldCounter(key, written.siblings())
-        ? new WriteOutcome.Written(StateAsValue.ofCounter(written.siblings()), written.context())
-        : outcome;
-  }
-
-  private static boolean isOldCounter(Key key, Siblings siblings) {
-    return siblings.dataType().isPresent() && OldCounters.canBeIn(key.bucket());
+    return getState(key, options).thenApply(outcome -> OldCounters.asValue(key, outcome));
   }
 
   @Override
   public CompletionStage<ReadOutcome> getState(Key key, ReadOptions options) {
     if (sharesReads) return (isMeasured ? sharedMeasured : sharedUnmeasured).read(key, options);
     long startNanos = System.nanoTime();
-    Optional<RequestPlanner> planner = planner(key);
-    if (planner.isEmpty()) return readRefused(figures.failed(key, notReady()));
+    Optional<RequestPlanner> planner = planners.of(key);
+    if (planner.isEmpty()) return readRefused(figures.failed(key, planners.notReady()));
     CompletionStage<ReadOutcome> outcome;
     if (planner.get().bucket().isConsistent()) {
       if (isMeasured) stats.reads().begin();
@@ -206,7 +155,10 @@ public final class CoordinatedKeyValue implements KeyValue {
       RequestPlanner.Planned<ReadPlan> planned =
           planner.get().read(key, options, view.antiEntropy().raised());
       if (planned instanceof Impossible<ReadPlan> impossible) return readRefused(impossible.why());
-      ReadPlan plan = ((Plan<ReadPlan>) planned).plan().waitingForAll(mayHaveNewReplicas(key));
+      ReadPlan plan =
+          ((Plan<ReadPlan>) planned)
+              .plan()
+              .waitingForAll(planners.mayHaveNewReplicas(key, nowMillis()));
       if (isMeasured) stats.reads().begin();
       outcome = coordinate(plan, options, startNanos);
     }
@@ -235,9 +187,7 @@ public final class CoordinatedKeyValue implements KeyValue {
 
   @Override
   public Optional<ReadTargets> targets(Key key) {
-    Set<NodeId> reachable = new HashSet<>(view.peers().reachable());
-    view.self().ifPresent(self -> reachable.add(self.id()));
-    return planner(key).map(planner -> ReadTargets.of(planner.readWithoutQuorums(key), reachable));
+    return planners.targets(key);
   }
 
   @Override
@@ -262,11 +212,11 @@ public final class CoordinatedKeyValue implements KeyValue {
   public CompletionStage<Decision> change(
       Key key, KeyOperation.Change change, WriteOptions options) {
     long startNanos = System.nanoTime();
-    Optional<RequestPlanner> planner = planner(key).filter(it -> it.bucket().isConsistent());
+    Optional<RequestPlanner> planner = planners.of(key).filter(it -> it.bucket().isConsistent());
     if (planner.isEmpty()) {
       stats.count(Metric.WRITES_REFUSED);
       return CompletableFuture.completedStage(
-          new Decision.Refused(figures.failed(key, notReady())));
+          new Decision.Refused(figures.failed(key, planners.notReady())));
     }
     stats.writes().begin();
     return decide(planner.get(), key, change, options.timeout(), options.trace())
@@ -284,12 +234,12 @@ public final class CoordinatedKeyValue implements KeyValue {
     return get(key, reading)
         .thenCompose(
             read -> {
-              Optional<RequestPlanner> planner = planner(key);
+              Optional<RequestPlanner> planner = planners.of(key);
               if (planner.isPresent() && read instanceof ReadOutcome.Found found)
                 return new Renewals(view, coordinators, awaited, stats)
                     .write(planner.get(), key, found, options, untilMillis);
               Optional<Refusal> failure =
-                  planner.isEmpty() ? Optional.of(notReady()) : Optional.empty();
+                  planner.isEmpty() ? Optional.of(planners.notReady()) : Optional.empty();
               return CompletableFuture.completedStage(new RenewalOutcome(read, failure));
             });
   }
@@ -305,14 +255,16 @@ public final class CoordinatedKeyValue implements KeyValue {
   @Override
   public CompletionStage<WriteOutcome> update(
       Key key, Context seen, Operation operation, WriteOptions options) {
-    return (OldCounters.canBeIn(key.bucket()) ? Optional.of(DataType.COUNTER) : dataType(key))
+    return (OldCounters.canBeIn(key.bucket())
+            ? Optional.of(DataType.COUNTER)
+            : planners.dataType(key))
         .map(type -> write(key, seen, OperationFormat.encode(type, operation), options))
         .orElseGet(
             () ->
                 writeRefused(
-                    isConsistent(key)
+                    planners.isConsistent(key)
                         ? new Refusal.WrongDataType()
-                        : figures.failed(key, notReady())));
+                        : figures.failed(key, planners.notReady())));
   }
 
   @Override
@@ -333,7 +285,7 @@ public final class CoordinatedKeyValue implements KeyValue {
 
   @Override
   public CompletionStage<WriteOutcome> delete(Key key, Context seen, WriteOptions options) {
-    Optional<DataType> type = dataType(key);
+    Optional<DataType> type = planners.dataType(key);
     if (type.isEmpty()) return write(key, seen, new Tombstone(), options);
     Payload removal = OperationFormat.encode(type.get(), new Operation.Delete());
     return write(key, seen, removal, options.lasting(Lifetime.ENDLESS));
@@ -341,7 +293,7 @@ public final class CoordinatedKeyValue implements KeyValue {
 
   @Override
   public CompletionStage<WriteOutcome> delete(Key key, ReadOptions reading, WriteOptions options) {
-    if (isConsistent(key)) return deleteIf(key, Condition.NONE, options);
+    if (planners.isConsistent(key)) return deleteIf(key, Condition.NONE, options);
     return getState(key, reading)
         .thenCompose(
             outcome -> {
@@ -354,18 +306,11 @@ public final class CoordinatedKeyValue implements KeyValue {
             });
   }
 
-  /** The convergent data type of the bucket; empty for ordinary values. */
-  private Optional<DataType> dataType(Key key) {
-    return view.catalog()
-        .flatMap(catalog -> catalog.of(key.bucket()))
-        .flatMap(BucketProperties::dataType);
-  }
-
   private CompletionStage<WriteOutcome> write(
       Key key, Context seen, Payload payload, WriteOptions options) {
     long startNanos = System.nanoTime();
-    Optional<RequestPlanner> planner = planner(key);
-    if (planner.isEmpty()) return writeRefused(figures.failed(key, notReady()));
+    Optional<RequestPlanner> planner = planners.of(key);
+    if (planner.isEmpty()) return writeRefused(figures.failed(key, planners.notReady()));
     if (planner.get().bucket().isConsistent())
       return writeIf(key, Condition.of(seen, Condition.NONE), payload, options);
     RequestPlanner.Planned<WritePlan> planned = planner.get().write(key, seen, payload, options);
@@ -392,7 +337,9 @@ public final class CoordinatedKeyValue implements KeyValue {
             outcome -> {
               WriteOutcome current =
                   ended(key, outcome.asOf(wallMillis.getAsLong()), startNanos, options);
-              return payload instanceof DataTypeUpdate ? current : withCounterAsValue(key, current);
+              return payload instanceof DataTypeUpdate
+                  ? current
+                  : OldCounters.asValue(key, current);
             });
   }
 
@@ -400,8 +347,8 @@ public final class CoordinatedKeyValue implements KeyValue {
   private CompletionStage<WriteOutcome> writeIf(
       Key key, Condition condition, Payload payload, WriteOptions options) {
     long startNanos = System.nanoTime();
-    Optional<RequestPlanner> planner = planner(key).filter(it -> it.bucket().isConsistent());
-    if (planner.isEmpty()) return writeRefused(figures.failed(key, notReady()));
+    Optional<RequestPlanner> planner = planners.of(key).filter(it -> it.bucket().isConsistent());
+    if (planner.isEmpty()) return writeRefused(figures.failed(key, planners.notReady()));
     if (payload instanceof DataTypeUpdate) return writeRefused(new Refusal.WrongDataType());
     stats.writes().begin();
     var write =
@@ -423,31 +370,6 @@ public final class CoordinatedKeyValue implements KeyValue {
     figures.writeEnded(key, outcome, startNanos, options.timeout());
     if (outcome instanceof WriteOutcome.Written) view.publishAcknowledgedWrite();
     return outcome;
-  }
-
-  private boolean isConsistent(Key key) {
-    return view.catalog().filter(all -> all.isConsistent(key.bucket().type())).isPresent();
-  }
-
-  private Optional<RequestPlanner> planner(Key key) {
-    return view.ring()
-        .filter(ring -> view.membershipStatus().mayServe())
-        .flatMap(
-            ring ->
-                view.catalog()
-                    .flatMap(catalog -> catalog.of(key.bucket()))
-                    .map(properties -> new RequestPlanner(ring, properties)));
-  }
-
-  private boolean mayHaveNewReplicas(Key key) {
-
-    return view.catalog()
-        .filter(all -> all.mayHaveNewReplicas(key.bucket(), nowMillis()))
-        .isPresent();
-  }
-
-  private Refusal notReady() {
-    return new Refusal.NotReady(view.whyNotReady());
   }
 
   private CompletionStage<ReadOutcome> readRefused(Refusal why) {

@@ -1,0 +1,176 @@
+package io.gramme.replica.vnode;
+
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.merkle.LeafEntry;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.Key;
+import io.gramme.platform.stats.Metric;
+import io.gramme.replica.vnode.protocol.MaintenanceProtocol.Expire;
+import io.gramme.replica.vnode.protocol.MaintenanceProtocol.Expired;
+import io.gramme.replica.vnode.protocol.MaintenanceProtocol.MatchingSynced;
+import io.gramme.replica.vnode.protocol.MaintenanceProtocol.ReapTombstones;
+import io.gramme.replica.vnode.protocol.MaintenanceProtocol.SyncMatching;
+import io.gramme.replica.vnode.protocol.MaintenanceProtocol.TombstonesReaped;
+import io.gramme.replica.vnode.protocol.TransferProtocol.CleanUpRecords;
+import io.gramme.replica.vnode.protocol.TransferProtocol.FindMatching;
+import io.gramme.replica.vnode.protocol.TransferProtocol.MatchingFound;
+import io.gramme.replica.vnode.protocol.TransferProtocol.RecordsCleanedUp;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
+import io.gramme.storage.records.Store;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/**
+ * The commands of a vnode that remove data, or confirm that others may: expiry, reaping, and the
+ * cleanup after a transfer. They run in the vnode's turn.
+ */
+final class Removals {
+
+  private final Store store;
+  private final Vnode.Dependencies dependencies;
+  private final ThisNode node;
+  private final PartitionReader reader;
+  private final CommandGuard guard;
+  private final Responder responder;
+
+  Removals(Store store, Vnode.Dependencies dependencies, CommandGuard guard, Responder responder) {
+    this.store = store;
+    this.dependencies = dependencies;
+    this.node = dependencies.node();
+    this.reader = new PartitionReader(store, node.id());
+    this.guard = guard;
+    this.responder = responder;
+  }
+
+  /**
+   * Stores matching tombstones again with a sync, so that they survive any crash. A value does not
+   * match, although it has the digest of the tombstone that replaces it after its expiry.
+   */
+  void onSyncMatching(SyncMatching confirm) {
+    guard.beforeConfirmation(confirm);
+    var group =
+        new WriteGroup(
+            synced ->
+                confirm.replyTo().tell(new MatchingSynced(confirm.request(), node.id(), synced)));
+    forEachMatching(
+        confirm,
+        confirm.entries(),
+        (entry, record) -> {
+          if (record.siblings().isDeleted())
+            voter(confirm).syncTombstone(entry.key(), record, group.addWrite(entry));
+        },
+        group);
+  }
+
+  void onReapTombstones(ReapTombstones reap) {
+    var group =
+        new WriteGroup(
+            deleted -> {
+              node.stats().count(Metric.TOMBSTONES_REAPED, deleted.size());
+              reap.replyTo().tell(new TombstonesReaped(reap.request(), node.id(), deleted.size()));
+            });
+    forEachMatching(
+        reap,
+        reap.entries(),
+        (entry, record) -> {
+          if (record.siblings().isDeleted())
+            store.delete(entry.key(), record, Durability.OS, group.addWrite(entry));
+        },
+        group);
+  }
+
+  /** Applies an action to each record that matches its entry exactly, then closes the group. */
+  private void forEachMatching(
+      Command command,
+      List<LeafEntry> entries,
+      BiConsumer<LeafEntry, LocalRecord> use,
+      WriteGroup group) {
+    responder.ifCurrent(
+        command,
+        () -> {
+          for (LeafEntry entry : entries) {
+            LocalRecord record = store.get(entry.key());
+            if (PartitionReader.matches(entry, record)) use.accept(entry, record);
+          }
+          group.close();
+        });
+  }
+
+  void onExpire(Expire expire) {
+    responder.ifCurrent(
+        expire,
+        () -> {
+          PartitionReader.Due due = reader.expired(expire);
+          boolean hasMore = due.hasMore();
+          var group =
+              new WriteGroup(
+                  expired ->
+                      expire
+                          .replyTo()
+                          .tell(new Expired(expire.request(), node.id(), expired.size(), hasMore)));
+          due.records().forEach((key, record) -> expire(key, record, expire.beforeMillis(), group));
+          group.close();
+        });
+  }
+
+  private void expire(Key key, LocalRecord record, long beforeMillis, WriteGroup group) {
+    LocalRecord after = dependencies.rules().expire(record, beforeMillis).record();
+    if (after == record) return;
+    long expired = record.siblings().values().count() - after.siblings().values().count();
+    node.stats().count(Metric.VERSIONS_EXPIRED, expired);
+    store.put(key, record, after, Durability.OS, group.addWrite(PartitionReader.entry(key, after)));
+  }
+
+  /**
+   * The former replica deletes the matching records. A comparison has stored them without a sync.
+   * They may still wait for their batch, and a later sync can succeed although that batch fails.
+   */
+  void onFindMatching(FindMatching ask) {
+    responder.ifCurrent(
+        ask,
+        () -> {
+          long failures = store.failures();
+          MatchingFound found = reader.matching(ask);
+          afterSync(
+              ask,
+              found.entries().size(),
+              () -> {
+                if (store.failures() == failures) responder.respond(ask, found);
+                else responder.refuse(ask, Reason.STORE_FAILED);
+              });
+        });
+  }
+
+  /**
+   * Tombstones of these keys can be reaped afterwards, so a loss of power must not restore the
+   * records. The next cleanup would send them to the replicas.
+   */
+  void onCleanUpRecords(CleanUpRecords cleanUp) {
+    var group =
+        new WriteGroup(
+            deleted ->
+                afterSync(
+                    cleanUp,
+                    deleted.size(),
+                    () ->
+                        responder.respond(
+                            cleanUp,
+                            new RecordsCleanedUp(cleanUp.request(), node.id(), deleted.size()))));
+    forEachMatching(
+        cleanUp,
+        cleanUp.entries(),
+        (entry, record) -> voter(cleanUp).cleanUp(entry.key(), record, group.addWrite(entry)),
+        group);
+  }
+
+  /** Responds about some records when the disk has synced them. */
+  private void afterSync(Command command, int records, Runnable responding) {
+    if (records == 0) responding.run();
+    else store.sync(new WriteResult(responding, why -> responder.refuse(command, Reason.of(why))));
+  }
+
+  private Voter voter(Command command) {
+    return dependencies.voters().of(command.partition(), store);
+  }
+}

@@ -1,0 +1,80 @@
+package io.gramme.replica.vnode;
+
+import io.gramme.platform.stats.Metric;
+import io.gramme.platform.stats.Wait;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Refused;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
+import io.gramme.storage.engine.StorageClosedException;
+import io.gramme.storage.engine.StoreDamagedException;
+import io.gramme.storage.files.StorageFailedException;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the commands that a vnode may run, and responds to them. Thread-safe. */
+final class Responder {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Vnode.class);
+
+  private final ThisNode node;
+  private final CommandGuard guard;
+  private final VerifiedReplicas verified;
+
+  Responder(ThisNode node, CommandGuard guard, VerifiedReplicas verified) {
+    this.node = node;
+    this.guard = guard;
+    this.verified = verified;
+  }
+
+  /** Responds with the result of a read, or with the reason why it failed. */
+  void reply(Command command, Supplier<Reply> reading) {
+    ifCurrent(command, () -> respond(command, reading.get()));
+  }
+
+  void respond(Command command, Reply reply) {
+    if (reply instanceof Refused refused) refuse(command, refused.why());
+    else command.replyTo().tell(reply);
+  }
+
+  /**
+   * Runs an action that reads the store. Rejects the command if its deadline has passed, its stamp
+   * is below the fence, or the read fails.
+   */
+  void ifCurrent(Command command, Runnable work) {
+    Optional<Reason> refusal = guard.refusal(command);
+    if (refusal.isPresent()) {
+      refuse(command, refusal.get());
+      return;
+    }
+    long startNanos = System.nanoTime();
+    try {
+      work.run();
+      delayedSince(startNanos);
+    } catch (StoreDamagedException e) {
+      LOG.error(
+          "Partition {} has a damaged record: {}. The replica is unverified until anti-entropy"
+              + " repairs it",
+          command.partition(),
+          e.getMessage());
+      verified.reportDamage(command.partition());
+      refuse(command, Reason.RECORD_DAMAGED);
+    } catch (StorageFailedException | StorageClosedException e) {
+      LOG.warn("Read of partition {} failed: {}", command.partition(), e.getMessage());
+      refuse(command, Reason.STORE_FAILED);
+    }
+  }
+
+  void delayedSince(long startNanos) {
+    node.stats().slow().delays().record(Wait.DISK, startNanos, System.nanoTime());
+  }
+
+  void refuse(Command command, Reason why) {
+    node.stats().count(Metric.VNODE_REFUSALS);
+    if (why == Reason.DEADLINE_PASSED) node.stats().count(Metric.EXPIRED_REQUESTS_DROPPED);
+    if (why == Reason.TOO_MANY_SIBLINGS) node.stats().count(Metric.SIBLING_CAP_REFUSALS);
+    command.replyTo().tell(new Refused(command.request(), node.id(), why));
+  }
+}
