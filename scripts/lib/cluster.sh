@@ -54,7 +54,7 @@ warn_of_demo_nodes() {
   local target
   for target in ${targets[@]+"${targets[@]}"}; do
     [ "$(property_of "${target#*@}" gramme-demo)" = true ] || continue
-    complain "Warning: the nodes of scripts/demo run without the optimizing compiler, at less than half of their speed."
+    complain "Warning: the nodes of scripts/demo run without the optimizing compiler, and are much slower."
     complain "For true figures, start them again: scripts/dev-cluster stop && scripts/dev-cluster start"
     return
   done

@@ -89,10 +89,11 @@ record Scenario(
           "json needs the protocol http, ordinary keys that exist, and enough of them for a batch");
     if (records.batch() > 0 && reads < 1 && indexes.entries() > 0 && !records.isDeclared())
       throw new IllegalArgumentException("the entries of a batch need declared");
-    if (isConsistent && (elements > 0 || !properties.isEmpty()))
-      throw new IllegalArgumentException("consistent needs no elements and no properties");
-    if (protocol.isRedis() && !isConsistent)
-      throw new IllegalArgumentException("the protocols of Redis need consistent");
+    if (isConsistent && elements > 0)
+      throw new IllegalArgumentException("consistent needs no elements");
+    if (protocol.isRedis() && (!isConsistent || !properties.isEmpty()))
+      throw new IllegalArgumentException(
+          "the protocols of Redis need consistent, and no properties");
     boolean hasWrite =
         protocol == Protocol.HTTP || protocol.isRedis() && write == WriteForm.INCREMENT;
     if (write != WriteForm.PUT
