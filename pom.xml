@@ -51,7 +51,7 @@
     <jmh.version>1.37</jmh.version>
     <micrometer.version>1.18.1</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
-    <protobuf.version>4.32.1</protobuf.version>
+    <protobuf.version>4.36.2</protobuf.version>
 
     <junit.version>5.14.4</junit.version>
     <!-- Later versions print notices into every run. -->
