@@ -24,10 +24,10 @@
     <!-- These classes share a ring with others, and run as a part of their suite. -->
     <test.in-suites>
       AnyNodeServesEveryKeyTest, BadInputTest, CleanStopTest, ClusterMergeTest, DamagedJournalTest, FiveNodesTest,
-      JoiningNodeTest, LostMemberTest, MergingTypesTest, MonitoringTest, NoRiakSuiteTest, NodeLossTest, OperatorsPageTest,
+      JoiningNodeTest, LostMemberTest, MergingTypesTest, MonitoringTest, NoRiakSuiteTest, NodeLossTest,
       OutdatedDiskTest, OverviewTest, PartitionTest, RandomPropertiesTest, RecordsOnFiveNodesTest, ReplacementTest,
       RollingRestartTest, SessionsOnFiveNodesTest, UnreachableReplicaTest, WatchTest, WholeClusterRestartTest, WipedDiskTest,
-      ZoneLossTest,
+      ZoneLossTest, BucketViewTest, ClusterViewTest, KeyViewTest,
       ManualChangeFeedTest, ManualClientsTest, ManualConsistentTypesTest, ManualCoverageTest, ManualImportExportTest,
       ManualIndexesTest, ManualInstallTest, ManualJavaClientTest, ManualKeysTest, ManualMeasuringTest, ManualRingLabTest,
       ManualSessionsTest, ManualTestingTest, ManualTourOfDataTest, ManualTourOfRingTest, ReadmeTest

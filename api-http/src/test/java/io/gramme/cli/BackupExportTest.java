@@ -5,7 +5,7 @@ import static io.gramme.cli.LocalRing.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.cli.session.ObjectRequest;
-import io.gramme.process.RedisConnection;
+import io.gramme.redis.RedisConnection;
 import io.gramme.service.backup.files.BackupManifest;
 import io.gramme.service.backup.files.BackupSelection;
 import java.nio.file.Files;

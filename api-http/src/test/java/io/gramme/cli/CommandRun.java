@@ -10,9 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /** The result of a command that has run in this process. */
-record CommandRun(int exit, String out, String err) {
+public record CommandRun(int exit, String out, String err) {
 
-  static CommandRun at(String node, String input, String... arguments) {
+  public static CommandRun at(String node, String input, String... arguments) {
     return with(LocalRing.CLIENT, node, input, arguments);
   }
 

@@ -1,9 +1,9 @@
 package io.gramme.cli;
 
-import static io.gramme.process.PbKeys.bytes;
-import static io.gramme.process.PbKeys.content;
-import static io.gramme.process.PbKeys.link;
-import static io.gramme.process.PbKeys.pair;
+import static io.gramme.pb.PbKeys.bytes;
+import static io.gramme.pb.PbKeys.content;
+import static io.gramme.pb.PbKeys.link;
+import static io.gramme.pb.PbKeys.pair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,7 +14,7 @@ import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
 import io.gramme.core.index.FieldIndexes;
-import io.gramme.process.PbKeys;
+import io.gramme.pb.PbKeys;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;

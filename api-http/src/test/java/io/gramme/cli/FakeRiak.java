@@ -1,7 +1,8 @@
 package io.gramme.cli;
 
-import static io.gramme.process.PbConnection.bytes;
+import static io.gramme.pb.PbConnection.bytes;
 
+import io.gramme.pb.PbConnection;
 import io.gramme.pb.frame.Frame;
 import io.gramme.pb.wire.Content;
 import io.gramme.pb.wire.CounterResponse;
@@ -13,7 +14,6 @@ import io.gramme.pb.wire.ListBucketsResponse;
 import io.gramme.pb.wire.ListKeysResponse;
 import io.gramme.pb.wire.Props;
 import io.gramme.pb.wire.PropsResponse;
-import io.gramme.process.PbConnection;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;

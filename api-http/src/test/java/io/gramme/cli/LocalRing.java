@@ -11,9 +11,9 @@ import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
-import io.gramme.process.PbConnection;
-import io.gramme.process.RedisConnection;
+import io.gramme.pb.PbConnection;
 import io.gramme.process.WholeNode;
+import io.gramme.redis.RedisConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,12 +75,12 @@ public final class LocalRing {
   }
 
   /** Stops this ring, and returns an empty one at the same addresses. */
-  LocalRing createAgain() throws Exception {
+  public LocalRing createAgain() throws Exception {
     stop();
     return new LocalRing(folder.resolve("again"), partitions, replicas, ports, furtherSettings);
   }
 
-  void start(int member) throws Exception {
+  public void start(int member) throws Exception {
     String settings =
         "gramme { node.id = %s, http.port = %d, ring.partitions = %d, ring.replicas = %d, backup.dir = \"%s\", dev.faults = on }"
             .formatted(IDS.get(member), ports.get(member), partitions, replicas, backups());
@@ -91,7 +91,7 @@ public final class LocalRing {
   }
 
   /** Stops a member, and waits until the first one has noticed. */
-  void stop(int member) throws Exception {
+  public void stop(int member) throws Exception {
     running.remove(member).stop();
     until(() -> read(0, "/stats").path("connected_nodes").size() < running.size());
   }
@@ -109,7 +109,7 @@ public final class LocalRing {
   }
 
   /** Separates a member from exactly these others, and waits until it has noticed. */
-  void separate(int member, Integer... others) throws Exception {
+  public void separate(int member, Integer... others) throws Exception {
     List<Integer> apart = List.of(others);
     for (int each : running.keySet()) {
       List<Integer> blocked =
@@ -128,7 +128,7 @@ public final class LocalRing {
   }
 
   /** Waits until all members serve, reach each other, and have no hints or repairs. */
-  void awaitSettled() {
+  public void awaitSettled() {
     for (int member : running.keySet())
       until(
           () -> {
@@ -140,7 +140,7 @@ public final class LocalRing {
           });
   }
 
-  String address() {
+  public String address() {
     return address(0);
   }
 
@@ -154,17 +154,17 @@ public final class LocalRing {
   }
 
   /** Opens a connection to the Redis port of a member. */
-  RedisConnection connectRedis(int member) {
+  public RedisConnection connectRedis(int member) {
     return running.get(member).connectRedis();
   }
 
   /** The folder with the backups of all members. */
-  Path backups() {
+  public Path backups() {
     return folder.resolve("backups");
   }
 
   /** Backs up the members that run, as a part of the {@code backup --all} with this start. */
-  void backUp(Instant run) throws Exception {
+  public void backUp(Instant run) throws Exception {
     for (int member : running.keySet()) {
       ObjectRequest begin = json("POST", "/admin/backups", "{'run':'" + run + "'}");
       assertThat(CLIENT.exchange(running.get(member).address(), begin).isDone()).isTrue();
@@ -173,11 +173,11 @@ public final class LocalRing {
     }
   }
 
-  JsonNode read(String path) throws NodeUnreachableException {
+  public JsonNode read(String path) throws NodeUnreachableException {
     return read(0, path);
   }
 
-  JsonNode read(int member, String path) throws NodeUnreachableException {
+  public JsonNode read(int member, String path) throws NodeUnreachableException {
     return new NodeSession(CLIENT, running.get(member).address()).get(path).tree();
   }
 
@@ -190,7 +190,7 @@ public final class LocalRing {
   }
 
   /** Sends a request that must succeed. */
-  void change(ObjectRequest request) throws NodeUnreachableException {
+  public void change(ObjectRequest request) throws NodeUnreachableException {
     ObjectResponse response = send(request);
     assertThat(response.isDone()).as("%s: %s", request.path(), response.text()).isTrue();
   }
@@ -201,7 +201,7 @@ public final class LocalRing {
   }
 
   /** Changes the properties of a type or bucket, like {@link #createType}. */
-  void configure(String path, String properties) throws NodeUnreachableException {
+  public void configure(String path, String properties) throws NodeUnreachableException {
     change(json("PUT", path + "/props", "{'props':{" + properties + "}}"));
   }
 

@@ -1,9 +1,9 @@
 package io.gramme.cli;
 
-import static io.gramme.process.PbKeys.bytes;
-import static io.gramme.process.PbKeys.content;
-import static io.gramme.process.PbKeys.link;
-import static io.gramme.process.PbKeys.pair;
+import static io.gramme.pb.PbKeys.bytes;
+import static io.gramme.pb.PbKeys.content;
+import static io.gramme.pb.PbKeys.link;
+import static io.gramme.pb.PbKeys.pair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -14,9 +14,9 @@ import io.gramme.client.Codec;
 import io.gramme.client.GrammeClient;
 import io.gramme.client.Options;
 import io.gramme.http.RawConnection;
+import io.gramme.pb.PbKeys;
 import io.gramme.pb.wire.Content;
 import io.gramme.pb.wire.Pair;
-import io.gramme.process.PbKeys;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

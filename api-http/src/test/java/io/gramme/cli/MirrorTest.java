@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
-import io.gramme.process.RedisConnection;
+import io.gramme.redis.RedisConnection;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
 import io.gramme.http.RawConnection;
 import io.gramme.http.RawResponse;
-import io.gramme.process.PbConnection;
+import io.gramme.pb.PbConnection;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -13,12 +13,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.LoggerFactory;
 
 /** Reads the audit log of a server in this process. */
-final class AuditLines {
+public final class AuditLines {
 
   private AuditLines() {}
 
   /** The lines that some requests add. */
-  static List<String> during(AuditLog audit, Runnable requests) {
+  public static List<String> during(AuditLog audit, Runnable requests) {
     audit.write();
     long began = System.currentTimeMillis();
     Logger logger = (Logger) LoggerFactory.getLogger("gramme.audit");

@@ -26,7 +26,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A node with constant responses. It is ready until a test sets a reason. */
-final class FixedAdmin implements Admin {
+public final class FixedAdmin implements Admin {
 
   private final SlowRequests slowRequests = new SlowRequests(Duration.ofMillis(30));
   private final FailedRequests failedRequests = new FailedRequests();
@@ -41,7 +41,7 @@ final class FixedAdmin implements Admin {
   private volatile long epoch = 1;
   private volatile boolean isLeaving;
 
-  void isMissing(String... what) {
+  public void isMissing(String... what) {
     reasons = List.of(what);
   }
 
@@ -50,7 +50,7 @@ final class FixedAdmin implements Admin {
     return new Readiness(reasons, List.of());
   }
 
-  void setLeaving(boolean now) {
+  public void setLeaving(boolean now) {
     isLeaving = now;
   }
 

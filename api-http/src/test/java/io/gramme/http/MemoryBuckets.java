@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Bucket properties in memory, with the types {@code default} and {@code siblings}. */
-final class MemoryBuckets implements Buckets {
+public final class MemoryBuckets implements Buckets {
 
   private final Map<Bucket, Map<String, Object>> changes = new ConcurrentHashMap<>();
   private final Map<String, Map<String, Object>> types = new ConcurrentHashMap<>();
@@ -24,7 +24,7 @@ final class MemoryBuckets implements Buckets {
   /** The members without consistent types and change feeds. */
   volatile List<String> earlierMembers = List.of();
 
-  volatile List<String> overwritingMembers = List.of();
+  public volatile List<String> overwritingMembers = List.of();
 
   volatile boolean hasMovingPartitions;
   volatile int members = 3;

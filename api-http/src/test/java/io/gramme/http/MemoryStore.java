@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 /**
  * A store of one replica in memory, with real causality. A test can choose keys that it rejects.
  */
-final class MemoryStore implements KeyValue {
+public final class MemoryStore implements KeyValue {
 
   private static final int VECTOR_LIMIT = 50;
 
@@ -60,7 +60,7 @@ final class MemoryStore implements KeyValue {
     this.buckets = buckets;
   }
 
-  void refuse(Key key, Refusal why) {
+  public void refuse(Key key, Refusal why) {
     refused.put(key, why);
   }
 
@@ -70,7 +70,7 @@ final class MemoryStore implements KeyValue {
   }
 
   /** Delays reads of {@code key} until the returned stage completes. */
-  CompletableFuture<ReadOutcome> delayReads(Key key) {
+  public CompletableFuture<ReadOutcome> delayReads(Key key) {
     CompletableFuture<ReadOutcome> outcome = new CompletableFuture<>();
     delayed.put(key, outcome);
     return outcome;
@@ -82,7 +82,7 @@ final class MemoryStore implements KeyValue {
   }
 
   /** Whether a request has read {@code key}. */
-  boolean wasRead(Key key) {
+  public boolean wasRead(Key key) {
     return asked.contains(key);
   }
 

@@ -1,6 +1,6 @@
 package io.gramme.http;
 
-import static io.gramme.process.PbConnection.bytes;
+import static io.gramme.pb.PbConnection.bytes;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -11,9 +11,10 @@ import io.gramme.core.index.Continuation;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.model.Blob;
 import io.gramme.core.quorum.Quorum;
+import io.gramme.pb.PbConnection;
+import io.gramme.pb.RunningPbServer;
 import io.gramme.pb.wire.IndexRequest;
 import io.gramme.pb.wire.IndexResponse;
-import io.gramme.process.PbConnection;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.service.query.Queries;
 import io.gramme.service.query.Queries.Outcome;

@@ -1,8 +1,8 @@
 package io.gramme.http;
 
-import static io.gramme.process.PbConnection.NO_FIELDS;
-import static io.gramme.process.PbConnection.bytes;
-import static io.gramme.process.PbConnection.head;
+import static io.gramme.pb.PbConnection.NO_FIELDS;
+import static io.gramme.pb.PbConnection.bytes;
+import static io.gramme.pb.PbConnection.head;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,11 +13,12 @@ import io.gramme.cluster.access.ClientLevel;
 import io.gramme.cluster.access.GrantScope;
 import io.gramme.cluster.access.NodeLevel;
 import io.gramme.cluster.access.Permission;
+import io.gramme.pb.PbConnection;
+import io.gramme.pb.RunningPbServer;
 import io.gramme.pb.wire.Content;
 import io.gramme.pb.wire.GetRequest;
 import io.gramme.pb.wire.GetResponse;
 import io.gramme.pb.wire.PutRequest;
-import io.gramme.process.PbConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;

@@ -34,7 +34,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** A server on a free local port, with a store in memory. */
-final class RunningServer implements AutoCloseable {
+public final class RunningServer implements AutoCloseable {
 
   /**
    * The protection of a server. It accepts only https, and only users with permissions.
@@ -50,19 +50,19 @@ final class RunningServer implements AutoCloseable {
   /** The user of {@link Protection}. */
   static final String USER = "tester";
 
-  final MemoryBuckets buckets = new MemoryBuckets();
-  final MemoryStore store = new MemoryStore(buckets);
-  final MemoryListing listing = new MemoryListing(store);
-  final MemoryQueries queries = new MemoryQueries(store);
+  public final MemoryBuckets buckets = new MemoryBuckets();
+  public final MemoryStore store = new MemoryStore(buckets);
+  public final MemoryListing listing = new MemoryListing(store);
+  public final MemoryQueries queries = new MemoryQueries(store);
   volatile Feeds feeds = page -> CompletableFuture.completedStage(new Feeds.NoFeed());
-  final FixedAdmin admin = new FixedAdmin();
-  final FixedAccess access = new FixedAccess();
+  public final FixedAdmin admin = new FixedAdmin();
+  public final FixedAccess access = new FixedAccess();
   private final SecurityServices security =
       new SecurityServices(
           access,
           NodeLevels.WITHOUT_CERTIFICATE,
           member -> CompletableFuture.completedStage(Optional.empty()));
-  final ActorSystem<Void> system;
+  public final ActorSystem<Void> system;
   final int port;
   private final Optional<Certificates> certificates;
 
@@ -71,9 +71,9 @@ final class RunningServer implements AutoCloseable {
 
   private final String overrides;
   private final HttpPorts ports;
-  volatile boolean isRestarting;
-  final Config config;
-  final SharedByPorts shared;
+  public volatile boolean isRestarting;
+  public final Config config;
+  public final SharedByPorts shared;
 
   private RunningServer(String overrides, HttpPorts ports) {
     this.overrides = overrides;
@@ -137,18 +137,18 @@ final class RunningServer implements AutoCloseable {
     return with("");
   }
 
-  static RunningServer with(String overrides) {
+  public static RunningServer with(String overrides) {
     return new RunningServer(overrides, new HttpPorts());
   }
 
   /** Begins to end the actor system as a node does that restarts it. */
-  void beginRestart() {
+  public void beginRestart() {
     isRestarting = true;
     system.terminate();
   }
 
   /** The server of the next actor system, after {@link #beginRestart}. */
-  RunningServer next() {
+  public RunningServer next() {
     close();
     return new RunningServer(overrides, ports);
   }
@@ -161,7 +161,7 @@ final class RunningServer implements AutoCloseable {
   }
 
   /** Reserves bytes as another request of the test's client would. */
-  static ByteBudget.Reservation occupy(ByteBudget budget, long bytes) {
+  public static ByteBudget.Reservation occupy(ByteBudget budget, long bytes) {
     ByteBudget.Reservation reservation = budget.open(Client.ALWAYS_CONNECTED::requester);
     if (!reservation.resize(bytes)) throw new IllegalStateException("the budget is in use");
     return reservation;
@@ -176,7 +176,7 @@ final class RunningServer implements AutoCloseable {
   }
 
   /** Sends one request on a new connection. With TLS, it uses one again if the server allows it. */
-  RawResponse send(String request) {
+  public RawResponse send(String request) {
     if (user.isPresent()) return sendAgain(request);
     try (RawConnection connection = connect()) {
       return connection.send(request);

@@ -1,6 +1,6 @@
 package io.gramme.http;
 
-import static io.gramme.process.PbConnection.NO_FIELDS;
+import static io.gramme.pb.PbConnection.NO_FIELDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,7 +10,8 @@ import io.gramme.cluster.access.AccessLevel;
 import io.gramme.cluster.access.ClientLevel;
 import io.gramme.cluster.access.GrantScope;
 import io.gramme.cluster.access.NodeLevel;
-import io.gramme.process.PbConnection;
+import io.gramme.pb.PbConnection;
+import io.gramme.pb.RunningPbServer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

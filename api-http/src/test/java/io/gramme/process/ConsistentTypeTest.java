@@ -1,6 +1,6 @@
 package io.gramme.process;
 
-import static io.gramme.process.PbKeys.content;
+import static io.gramme.pb.PbKeys.content;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
@@ -19,6 +19,8 @@ import io.gramme.client.RefusedRequestException;
 import io.gramme.client.Timeouts;
 import io.gramme.http.RawConnection;
 import io.gramme.http.RawResponse;
+import io.gramme.pb.PbConnection;
+import io.gramme.pb.PbKeys;
 import io.gramme.pb.wire.PutResponse;
 import java.net.URI;
 import java.net.http.HttpResponse;

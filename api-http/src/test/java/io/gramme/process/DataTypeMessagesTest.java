@@ -1,6 +1,6 @@
 package io.gramme.process;
 
-import static io.gramme.process.PbConnection.bytes;
+import static io.gramme.pb.PbConnection.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
+import io.gramme.pb.PbConnection;
 import io.gramme.pb.wire.CounterResponse;
 import io.gramme.pb.wire.DataValue;
 import io.gramme.pb.wire.GetCounterRequest;

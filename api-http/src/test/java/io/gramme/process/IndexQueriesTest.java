@@ -1,14 +1,16 @@
 package io.gramme.process;
 
-import static io.gramme.process.PbKeys.bytes;
-import static io.gramme.process.PbKeys.content;
-import static io.gramme.process.PbKeys.pair;
+import static io.gramme.pb.PbKeys.bytes;
+import static io.gramme.pb.PbKeys.content;
+import static io.gramme.pb.PbKeys.pair;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.TextFormat;
+import io.gramme.pb.PbConnection;
+import io.gramme.pb.PbKeys;
 import io.gramme.pb.wire.Content;
 import io.gramme.pb.wire.IndexRequest;
 import io.gramme.pb.wire.IndexResponse;

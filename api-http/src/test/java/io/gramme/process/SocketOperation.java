@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /** A step of a test's client on its socket. */
-interface SocketOperation<T> {
+public interface SocketOperation<T> {
 
   T run() throws IOException;
 

@@ -21,7 +21,9 @@ import io.gramme.http.probe.PeerVersions;
 import io.gramme.http.probe.RingHttpClient;
 import io.gramme.http.probe.RingProbe;
 import io.gramme.node.Node;
+import io.gramme.pb.PbConnection;
 import io.gramme.pb.PbPort;
+import io.gramme.redis.RedisConnection;
 import io.gramme.redis.RedisPort;
 import io.gramme.service.data.KeyValue;
 import io.gramme.service.query.Queries;
@@ -130,7 +132,7 @@ public final class WholeNode {
   }
 
   /** The Protocol Buffers port; 0 if the node has none. */
-  int pbPort() {
+  public int pbPort() {
     return pb.port();
   }
 
@@ -172,7 +174,7 @@ public final class WholeNode {
         headers);
   }
 
-  HttpResponse<String> delete(String path) throws Exception {
+  public HttpResponse<String> delete(String path) throws Exception {
     return send(request(path).DELETE());
   }
 

@@ -8,7 +8,9 @@ import org.junit.platform.suite.api.Suite;
  */
 @Suite(failIfNoTests = false)
 @SelectClasses({
-  OperatorsPageTest.class,
+  ClusterViewTest.class,
+  BucketViewTest.class,
+  KeyViewTest.class,
   OverviewTest.class,
   AnyNodeServesEveryKeyTest.class,
   NodeLossTest.class,

@@ -1,9 +1,9 @@
-package io.gramme.http;
+package io.gramme.pb;
 
-import static io.gramme.process.PbConnection.NO_FIELDS;
-import static io.gramme.process.PbConnection.bytes;
-import static io.gramme.process.PbConnection.head;
-import static io.gramme.process.PbConnection.loginRequest;
+import static io.gramme.pb.PbConnection.NO_FIELDS;
+import static io.gramme.pb.PbConnection.bytes;
+import static io.gramme.pb.PbConnection.head;
+import static io.gramme.pb.PbConnection.loginRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -14,8 +14,8 @@ import io.gramme.cluster.access.ClientLevel;
 import io.gramme.cluster.access.GrantScope;
 import io.gramme.cluster.access.NodeLevel;
 import io.gramme.core.model.Network;
+import io.gramme.http.RunningServer;
 import io.gramme.pb.wire.ClientId;
-import io.gramme.process.PbConnection;
 import io.gramme.service.security.Access;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

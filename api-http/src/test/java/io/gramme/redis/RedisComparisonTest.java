@@ -1,11 +1,10 @@
-package io.gramme.http;
+package io.gramme.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
-import io.gramme.process.RedisConnection;
-import io.gramme.process.RedisConnection.Frame;
 import io.gramme.process.WholeNode;
+import io.gramme.redis.RedisConnection.Frame;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
-package io.gramme.process;
+package io.gramme.pb;
 
-import static io.gramme.process.PbKeys.bytes;
-import static io.gramme.process.PbKeys.content;
-import static io.gramme.process.PbKeys.pair;
+import static io.gramme.pb.PbKeys.bytes;
+import static io.gramme.pb.PbKeys.content;
+import static io.gramme.pb.PbKeys.pair;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
@@ -11,6 +11,7 @@ import com.google.protobuf.ByteString;
 import io.gramme.pb.wire.Content;
 import io.gramme.pb.wire.GetResponse;
 import io.gramme.pb.wire.PutResponse;
+import io.gramme.process.WholeNode;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Base64;

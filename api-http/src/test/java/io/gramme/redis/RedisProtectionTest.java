@@ -1,4 +1,4 @@
-package io.gramme.http;
+package io.gramme.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,7 +14,6 @@ import io.gramme.cluster.access.Permission;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
-import io.gramme.process.RedisConnection;
 import io.gramme.process.WholeNode;
 import io.gramme.service.query.Queries;
 import java.io.UncheckedIOException;

@@ -1,9 +1,8 @@
-package io.gramme.http;
+package io.gramme.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gramme.process.RedisConnection;
 import io.gramme.process.WholeNode;
 import java.io.IOException;
 import java.nio.file.Files;

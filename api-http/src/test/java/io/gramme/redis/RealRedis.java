@@ -1,8 +1,7 @@
-package io.gramme.http;
+package io.gramme.redis;
 
 import static org.awaitility.Awaitility.await;
 
-import io.gramme.process.RedisConnection;
 import io.gramme.process.WholeNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;

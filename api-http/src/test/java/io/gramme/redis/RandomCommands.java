@@ -1,4 +1,4 @@
-package io.gramme.http;
+package io.gramme.redis;
 
 import static java.util.stream.Collectors.joining;
 

@@ -1,16 +1,15 @@
-package io.gramme.http;
+package io.gramme.pb;
 
 import io.gramme.api.PortServices;
 import io.gramme.config.PbSettings;
-import io.gramme.pb.PbPort;
-import io.gramme.pb.PbServer;
-import io.gramme.process.PbConnection;
+import io.gramme.http.HttpSettings;
+import io.gramme.http.RunningServer;
 import io.gramme.process.WholeNode;
 
 /** A {@link RunningServer} that also serves Protocol Buffers. */
-final class RunningPbServer implements AutoCloseable {
+public final class RunningPbServer implements AutoCloseable {
 
-  final RunningServer http;
+  public final RunningServer http;
   private final PbPort port;
 
   private RunningPbServer(RunningServer http, PbPort port) {
@@ -33,7 +32,7 @@ final class RunningPbServer implements AutoCloseable {
         .join();
   }
 
-  static RunningPbServer with(String overrides) {
+  public static RunningPbServer with(String overrides) {
     RunningServer http =
         RunningServer.with(overrides + "\ngramme.pb.port = " + WholeNode.freePort());
     return new RunningPbServer(http, new PbPort(PbSettings.from(http.config), own -> false));
@@ -44,16 +43,16 @@ final class RunningPbServer implements AutoCloseable {
     return new RunningPbServer(http.next(), port);
   }
 
-  PbConnection connect() {
+  public PbConnection connect() {
     return new PbConnection(port.port());
   }
 
-  PbConnection connectFrom(String address) {
+  public PbConnection connectFrom(String address) {
     return new PbConnection(port.port(), address);
   }
 
   /** The bytes that requests and responses have reserved. */
-  long reservedBytes() {
+  public long reservedBytes() {
     return http.shared.memory().taken();
   }
 

@@ -1,10 +1,9 @@
-package io.gramme.http;
+package io.gramme.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gramme.platform.stats.RefusedCommands.Reason;
-import io.gramme.process.RedisConnection;
 import io.gramme.process.WholeNode;
 import io.gramme.request.consensus.Decision;
 import io.gramme.request.coordination.Refusal;

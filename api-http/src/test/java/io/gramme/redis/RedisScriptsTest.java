@@ -1,4 +1,4 @@
-package io.gramme.http;
+package io.gramme.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -10,7 +10,7 @@ import io.gramme.cluster.access.ClientLevel;
 import io.gramme.cluster.access.GrantScope;
 import io.gramme.cluster.access.NodeLevel;
 import io.gramme.cluster.access.Permission;
-import io.gramme.process.RedisConnection;
+import io.gramme.http.AuditLines;
 import io.gramme.process.WholeNode;
 import io.gramme.redis.keys.Database;
 import java.nio.file.Path;
@@ -137,7 +137,7 @@ class RedisScriptsTest {
     assertThat(eval(ann, "return", "k")).contains("at most 16 scripts");
     ann.calls("DISCARD", "MULTI");
     for (int i = 0; i < 8; i++) eval(ann, "for i = 1, 1e9 do end", "k");
-    assertThat(ann.call("EXEC")).startsWith("-ERR the commands of a block read at most");
+    assertThat(ann.call("EXEC")).startsWith("-ERR the commands of a transaction read at most");
   }
 
   @Test

@@ -1,4 +1,4 @@
-package io.gramme.process;
+package io.gramme.pb;
 
 import static io.gramme.process.SocketOperation.checked;
 import static org.assertj.core.api.Assertions.assertThat;

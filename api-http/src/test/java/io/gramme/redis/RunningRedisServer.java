@@ -1,4 +1,4 @@
-package io.gramme.http;
+package io.gramme.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -7,10 +7,9 @@ import io.gramme.api.PortServices;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.config.RedisSettings;
 import io.gramme.core.model.Key;
-import io.gramme.process.RedisConnection;
+import io.gramme.http.HttpSettings;
+import io.gramme.http.RunningServer;
 import io.gramme.process.WholeNode;
-import io.gramme.redis.RedisPort;
-import io.gramme.redis.RedisServer;
 import io.gramme.service.data.KeyValue;
 import io.gramme.service.query.Queries;
 import java.lang.reflect.InvocationTargetException;

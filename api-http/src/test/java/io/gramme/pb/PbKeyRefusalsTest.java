@@ -1,9 +1,9 @@
-package io.gramme.http;
+package io.gramme.pb;
 
 import static io.gramme.cluster.access.Permission.DELETE;
 import static io.gramme.cluster.access.Permission.GET;
 import static io.gramme.cluster.access.Permission.PUT;
-import static io.gramme.process.PbKeys.content;
+import static io.gramme.pb.PbKeys.content;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.cluster.access.AccessLevel;
@@ -13,8 +13,6 @@ import io.gramme.cluster.access.NodeLevel;
 import io.gramme.cluster.access.Permission;
 import io.gramme.core.model.Key;
 import io.gramme.pb.wire.PutRequest;
-import io.gramme.process.PbConnection;
-import io.gramme.process.PbKeys;
 import io.gramme.request.coordination.Refusal;
 import java.util.List;
 import java.util.Set;

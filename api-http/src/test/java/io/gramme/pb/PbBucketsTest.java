@@ -1,6 +1,6 @@
-package io.gramme.process;
+package io.gramme.pb;
 
-import static io.gramme.process.PbConnection.bytes;
+import static io.gramme.pb.PbConnection.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -29,6 +29,7 @@ import io.gramme.pb.wire.Props;
 import io.gramme.pb.wire.PropsResponse;
 import io.gramme.pb.wire.SetBucketRequest;
 import io.gramme.pb.wire.SetTypeRequest;
+import io.gramme.process.WholeNode;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

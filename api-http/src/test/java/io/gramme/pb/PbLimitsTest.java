@@ -1,20 +1,21 @@
-package io.gramme.http;
+package io.gramme.pb;
 
-import static io.gramme.process.PbConnection.NO_FIELDS;
-import static io.gramme.process.PbConnection.bytes;
-import static io.gramme.process.PbConnection.head;
+import static io.gramme.pb.PbConnection.NO_FIELDS;
+import static io.gramme.pb.PbConnection.bytes;
+import static io.gramme.pb.PbConnection.head;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.gramme.cli.TestCertificates;
 import io.gramme.core.model.Key;
+import io.gramme.http.RawResponse;
+import io.gramme.http.RunningServer;
 import io.gramme.pb.wire.Content;
 import io.gramme.pb.wire.GetRequest;
 import io.gramme.pb.wire.GetResponse;
 import io.gramme.pb.wire.Link;
 import io.gramme.pb.wire.PutRequest;
-import io.gramme.process.PbConnection;
 import io.gramme.request.coordination.ReadOutcome;
 import java.util.Collections;
 import java.util.List;

@@ -1,10 +1,11 @@
-package io.gramme.cli;
+package io.gramme.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.gramme.process.RedisConnection;
+import io.gramme.cli.CommandRun;
+import io.gramme.cli.LocalRing;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.gramme.http;
+package io.gramme.pb;
 
 import static io.gramme.cluster.access.Permission.DELETE;
 import static io.gramme.cluster.access.Permission.GET;
@@ -11,8 +11,8 @@ import static io.gramme.cluster.access.Permission.LIST_KEYS;
 import static io.gramme.cluster.access.Permission.PUT;
 import static io.gramme.cluster.access.Permission.SET_BUCKET;
 import static io.gramme.cluster.access.Permission.SET_BUCKET_TYPE;
-import static io.gramme.process.PbConnection.NO_FIELDS;
-import static io.gramme.process.PbConnection.bytes;
+import static io.gramme.pb.PbConnection.NO_FIELDS;
+import static io.gramme.pb.PbConnection.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -24,6 +24,7 @@ import io.gramme.cluster.access.ClientLevel;
 import io.gramme.cluster.access.GrantScope;
 import io.gramme.cluster.access.NodeLevel;
 import io.gramme.cluster.access.Permission;
+import io.gramme.http.AuditLines;
 import io.gramme.pb.wire.BucketRequest;
 import io.gramme.pb.wire.DeleteRequest;
 import io.gramme.pb.wire.GetCounterRequest;
@@ -39,7 +40,6 @@ import io.gramme.pb.wire.SetBucketRequest;
 import io.gramme.pb.wire.SetTypeRequest;
 import io.gramme.pb.wire.UpdateCounterRequest;
 import io.gramme.pb.wire.UpdateDataTypeRequest;
-import io.gramme.process.PbConnection;
 import io.gramme.service.security.Access;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.gramme.process;
+package io.gramme.redis;
 
 import static io.gramme.process.SocketOperation.checked;
 

@@ -1,9 +1,9 @@
-package io.gramme.http;
+package io.gramme.pb;
 
-import static io.gramme.process.PbConnection.NO_FIELDS;
-import static io.gramme.process.PbConnection.bytes;
-import static io.gramme.process.PbConnection.frame;
-import static io.gramme.process.PbConnection.head;
+import static io.gramme.pb.PbConnection.NO_FIELDS;
+import static io.gramme.pb.PbConnection.bytes;
+import static io.gramme.pb.PbConnection.frame;
+import static io.gramme.pb.PbConnection.head;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -11,7 +11,6 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.ByteString;
 import io.gramme.pb.wire.ClientId;
 import io.gramme.pb.wire.ServerInfo;
-import io.gramme.process.PbConnection;
 import java.io.ByteArrayOutputStream;
 import java.util.Random;
 import org.junit.jupiter.api.AutoClose;

@@ -1,4 +1,4 @@
-package io.gramme.process;
+package io.gramme.pb;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
