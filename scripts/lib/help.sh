@@ -74,9 +74,9 @@ This program
   completion               print the completion script for bash
   version                  print the version
 
-The commands below the first group work through any node, and take --json and
---node HOST:PORT. The default node is GRAMME_NODE, else that of the default run
-directory, else 127.0.0.1:8098.
+Commands for keys, buckets and the ring work through any node, and take --json
+and --node HOST:PORT. The default node is GRAMME_NODE, else that of the default
+run directory, else 127.0.0.1:8098.
 
 Environment
   JAVA_HOME                the Java that runs nodes and commands

@@ -193,7 +193,7 @@ final class BucketOperations<T> {
             System.Logger.Level.WARNING,
             "The value at "
                 + path(key, "")
-                + " had a lifetime, and now never expires. To renew a lease, write with"
+                + " had a TTL, and now never expires. To renew a lease, write with"
                 + " Options.expiring. If this is intended, write with Options.neverExpiring.");
   }
 

@@ -86,7 +86,7 @@ public record Options(
    */
   public Options expiring(Duration after) {
     if (after.isNegative() || after.isZero() || after.compareTo(LONGEST_LIFETIME) > 0)
-      throw new IllegalArgumentException("invalid lifetime: " + after);
+      throw new IllegalArgumentException("invalid TTL: " + after);
     return lasting(after.plusNanos(NANOS_PER_SECOND - 1).toSeconds());
   }
 

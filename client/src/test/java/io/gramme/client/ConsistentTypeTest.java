@@ -172,7 +172,7 @@ class ConsistentTypeTest {
       names.putIfUnchanged("k", "h", lease);
       script(value("h", 7).with("X-Gramme-Expires-In", "30"), written(9));
       names.update("k", "", holder -> holder);
-      assertThat(warnings).hasSize(3).allMatch(it -> it.contains("/k had a lifetime"));
+      assertThat(warnings).hasSize(3).allMatch(it -> it.contains("/k had a TTL"));
     } finally {
       log.setFilter(null);
     }

@@ -75,7 +75,7 @@ sealed interface ParsedPatch {
   private static Invalid withoutLifetime() {
     return invalid(
         400,
-        "a renewal needs a lifetime above 0, in "
+        "a renewal needs a TTL above 0, in "
             + ParsedWrite.EXPIRES_IN
             + " or in the property "
             + BucketProperties.EXPIRES_IN

@@ -29,7 +29,7 @@ import java.util.Optional;
 public record PatchResource(KeyValue store, Buckets buckets, Limits limits) {
 
   private static final String OF_DATA_TYPE =
-      "the bucket has a datatype; send an update to /types/TYPE/buckets/BUCKET/datatypes/KEY, where X-Gramme-Expires-In extends the lifetime";
+      "the bucket has a datatype; send an update to /types/TYPE/buckets/BUCKET/datatypes/KEY, where X-Gramme-Expires-In extends the TTL";
   private static final String NOT_CONSISTENT =
       "a merge patch or an increment needs a consistent bucket type, because concurrent ones would be lost here; or use a map or a counter, which merge them";
   private static final String WITH_SIBLINGS =
@@ -109,7 +109,7 @@ public record PatchResource(KeyValue store, Buckets buckets, Limits limits) {
                 .with("ETag", Tag.of(version.dot()).quoted());
     return outcome
         .failure()
-        .map(why -> "the lifetime may not be extended: " + new RefusalText(why).sentence())
+        .map(why -> "the TTL may not be extended: " + new RefusalText(why).sentence())
         .map(sentence -> new Warnings(List.of(sentence)).addedTo(response))
         .orElse(response);
   }

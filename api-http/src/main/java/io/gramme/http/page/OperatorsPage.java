@@ -64,7 +64,7 @@ public final class OperatorsPage {
     if (!name.isEmpty()) return file(name).orElseGet(Response::noSuchResource);
     // The relative addresses in the page need a path without a slash at its end.
     return request.target().endsWithSlash()
-        ? Response.text(308, "the page is at " + PATH + "\n").with("Location", ".." + PATH)
+        ? Response.text(308, "the web console is at " + PATH + "\n").with("Location", ".." + PATH)
         : file(DOCUMENT).orElseThrow();
   }
 

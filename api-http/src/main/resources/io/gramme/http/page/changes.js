@@ -92,7 +92,7 @@ class Changes extends Component {
 function Advice({ feed, address, may, commandLine }) {
   const { type = '', bucket = '' } = address;
   if (!feed.hasEnded)
-    return html`<p>The page tries again every few seconds${feed.cursor && ', and continues where it stopped'}.</p>`;
+    return html`<p>The console tries again every few seconds${feed.cursor && ', and continues where it stopped'}.</p>`;
   if (feed.failure?.status === 403)
     return html`<p>Ask an operator for access, then choose “Begin again”.</p>`;
   if (feed.failure?.status !== 409)

@@ -62,7 +62,7 @@ async function viewOf(hash, overview, number) {
   const may = bucket ? await readPermissions(address) : () => false;
   const { main, properties } = parsed
     ? await partsOf(parsed, may, overview).catch((error) =>
-        failed(new Failure('The page cannot read the response of the node.', 0, String(error))),
+        failed(new Failure('The console cannot read the response of the node.', 0, String(error))),
       )
     : failed(new Failure('This is not the address of a type, a bucket or a key.', 404));
   const name = key ?? bucket ?? type;

@@ -79,6 +79,6 @@ function without(texts, others) {
 /** JSON shows a byte that is no UTF-8 as U+FFFD and two digits, which would name other bytes. @param {string} text */
 function exact(text) {
   if (/\ufffd[\da-f]{2}/i.test(text))
-    throw new Failure(`“${text}” has bytes that are no text, so the page cannot change it.`);
+    throw new Failure(`“${text}” has bytes that are no text, so the console cannot change it.`);
   return text;
 }

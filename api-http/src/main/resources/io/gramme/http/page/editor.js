@@ -12,8 +12,8 @@ import { Failure } from './requests.js';
 import { Component } from './vendor/preact.mjs';
 
 const MAX_FORMATTED = 64 * 1000; // characters; the white space must not exceed the limit of a value
-const CHANGED = 'Another client has changed this key. Load the page again to see its value.';
-const OF_REDIS = 'The page does not write or replace hashes and sets. Use a Redis client.';
+const CHANGED = 'Another client has changed this key. Reload the console to see its value.';
+const OF_REDIS = 'The console does not write or replace hashes and sets. Use a Redis client.';
 
 /** @typedef {import('./address.js').Address} Address */
 /** @typedef {import('./batch.js').StoredSibling} StoredSibling */
@@ -87,7 +87,7 @@ export class Editor extends Component {
     this.original = this.seen ? await shown(this.props) : undefined;
     if (redisKind(this.original?.sibling.content_type)) throw new Failure(OF_REDIS);
     if (this.original?.sibling.value_encoding === 'base64')
-      throw new Failure('The stored bytes are no text, so the page cannot edit them.');
+      throw new Failure('The stored bytes are no text, so the console cannot edit them.');
     this.contentType = this.original?.sibling.content_type ?? this.contentType;
     this.text = this.original ? readable(this.original.sibling) : '';
     this.conflict = undefined;

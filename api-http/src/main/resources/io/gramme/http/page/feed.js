@@ -115,7 +115,7 @@ export class Feed {
       this.cursor = page.cursor;
       this.isComplete = page.complete;
     } catch (error) {
-      return new Failure('The page cannot read the response of the node.', 0, String(error));
+      return new Failure('The console cannot read the response of the node.', 0, String(error));
     }
   }
 }

@@ -52,7 +52,7 @@ export class MapEditor extends Editor {
   /** @param {string} path @param {string} operation */
   async update(path, operation) {
     if (this.isInDoubt)
-      throw new Failure('The page does not send a change twice. Load it again to see the map.');
+      throw new Failure('The console does not send a change twice. Reload it to see the map.');
     this.isInDoubt = true;
     const current = await this.current(path).catch((failure) => {
       this.isInDoubt = false;
@@ -60,7 +60,7 @@ export class MapEditor extends Editor {
     });
     await read(path, 'put', request(operation, this.seen, current)).catch((failure) => {
       this.isInDoubt = isUnconfirmed(failure);
-      throw unconfirmed(failure, 'Load the page again, and check the map before you repeat it.');
+      throw unconfirmed(failure, 'Reload the console, and check the map before you retry.');
     });
   }
 

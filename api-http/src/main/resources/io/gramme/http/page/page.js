@@ -105,7 +105,7 @@ function Page(state) {
   return html`
     <header>
       <b><img src="ui/icon.svg" alt="" /> Gramme</b>
-      <nav class="tabs" aria-label="Parts of the page">
+      <nav class="tabs" aria-label="Parts of the console">
         <a href="#" aria-current=${isData ? undefined : 'page'}>Cluster</a>
         <a href="#/types" aria-current=${isData ? 'page' : undefined}>Data</a>
       </nav>

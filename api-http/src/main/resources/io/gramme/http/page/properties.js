@@ -46,7 +46,7 @@ async function change(path, permission, request) {
     const response = await send(path, request);
     if (!response.ok) throw await failureOf(response, permission);
     const warning = response.headers.get('X-Gramme-Warning');
-    const sentence = 'The node has stored the change, with a warning. Load the page again.';
+    const sentence = 'The node has stored the change, with a warning. Reload the console.';
     if (warning) throw new Failure(sentence, response.status, warning);
   } catch (failure) {
     throw unconfirmed(failure, 'Try again.');

@@ -47,7 +47,7 @@ const SENTENCES = {
   not_ready: 'The node is not ready. Try again, or use another member.',
   index_building: 'Members are still building their indexes. Try again when they are done.',
   400: 'The node rejected the request as invalid.',
-  401: 'The node does not accept your user and secret. Load the page again.',
+  401: 'The node does not accept your user and secret. Reload the console.',
   503: 'Too few replicas can respond, so the result could be incomplete.',
 };
 

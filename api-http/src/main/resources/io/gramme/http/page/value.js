@@ -68,7 +68,7 @@ async function siblings(target, path, list) {
   return html`
     <p>
       This key has ${tags.length} siblings, because clients wrote it concurrently. Reads return all of them, until you keep or edit one.
-      ${tags.length > MAX_SIBLINGS && ` The page shows the first ${MAX_SIBLINGS}.`}
+      ${tags.length > MAX_SIBLINGS && ` The console shows the first ${MAX_SIBLINGS}.`}
       ${common && html` Lines that not all of them have are <mark>marked</mark>.`}
     </p>
     <div class="versions">
@@ -147,7 +147,7 @@ function remark({ size, isWhole, isCut, isBinary, redis }) {
     return isWhole ? 'The value is empty.' : 'The browser cannot decode or receive the value.';
   return [
     redis ? `A ${redis}. Change it with a Redis client. ` : '',
-    isBinary ? 'The value is not text, so these are its bytes. The page cannot edit them. ' : '',
+    isBinary ? 'The value is not text, so these are its bytes. The console cannot edit them. ' : '',
     isCut ? 'This is only the beginning. Download the value to see all of it.' : '',
   ].join('');
 }

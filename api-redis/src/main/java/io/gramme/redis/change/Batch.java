@@ -60,7 +60,7 @@ public record Batch(
   private static final Reply TOO_MUCH_WORK =
       Reply.refused(
           Reason.LIMIT,
-          "the commands of a block read at most "
+          "the commands of a transaction read at most "
               + MAX_TASK_WORK_BYTES
               + " bytes of one key, each its whole value; send fewer");
 

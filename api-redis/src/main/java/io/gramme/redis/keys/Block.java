@@ -65,7 +65,7 @@ public final class Block {
   public void add(Eval eval) throws CommandException {
     if (++scripts > MAX_SCRIPTS)
       throw CommandException.refused(
-          Reason.LIMIT, "a block has at most " + MAX_SCRIPTS + " scripts");
+          Reason.LIMIT, "a transaction has at most " + MAX_SCRIPTS + " scripts");
     addParts(eval.command(), List.of(eval.command()));
     needs.add(Permission.GET);
     isSeparable = false;
@@ -96,7 +96,7 @@ public final class Block {
   public static CommandException tooLarge() {
     return CommandException.refused(
         Reason.LIMIT,
-        "a command or a block has at most "
+        "a command or a transaction has at most "
             + MAX_BYTES
             + " bytes, with "
             + Command.BYTES_PER_WORD

@@ -225,8 +225,8 @@ public final class Requests {
     if (block.needsTransaction())
       throw new CommandException(
           new Reply.Failure(
-              "EXECABORT Transaction discarded because nothing is atomic across keys: a block for several"
-                  + " keys can only read and set strings, delete keys, and change lifetimes",
+              "EXECABORT Transaction discarded because nothing is atomic across keys: a transaction for several"
+                  + " keys can only read and set strings, delete keys, and change TTLs",
               Optional.of(Reason.SEVERAL_KEYS)));
     call.session().endBlock();
     // Such a block needs no permission, so it also passes the check of a node without a ring.

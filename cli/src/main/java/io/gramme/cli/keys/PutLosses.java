@@ -52,7 +52,7 @@ record PutLosses(
               .formatted(key, named(dropped)));
     if (old.isExpiring() && !now.isExpiring() && !parsed.has(KeyCommands.EXPIRES_IN.name()))
       warnings.add(
-          "%s had a lifetime, and now never expires. To renew a lease, put needs --expires-in."
+          "%s had a TTL, and now never expires. To renew a lease, put needs --expires-in."
               .formatted(key));
     if (!old.contentTypes().containsAll(now.contentTypes())
         && !now.contentTypes().containsAll(old.contentTypes())

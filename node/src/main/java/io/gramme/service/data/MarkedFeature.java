@@ -20,11 +20,7 @@ public enum MarkedFeature {
   OLD_COUNTERS(Feature.OLD_COUNTERS, "gramme-counters", "old counters", "old counter", 0),
   /** Version 0.3.0 rejects a lifetime in such a type, so no request to it can create the mark. */
   EXPIRING_STATES(
-      Feature.EXPIRING_STATES,
-      "gramme-expiry",
-      "datatypes that expire",
-      "lifetime of a datatype",
-      1);
+      Feature.EXPIRING_STATES, "gramme-expiry", "datatypes that expire", "TTL of a datatype", 1);
 
   /** The reason why the ring must not use the feature now. */
   public record Obstacle(String sentence, Kind kind) {
@@ -115,7 +111,7 @@ public enum MarkedFeature {
           new Obstacle(
               need
                   + "it exists without "
-                  + (markingSeconds > 0 ? "a datatype and a lifetime" : "a datatype"),
+                  + (markingSeconds > 0 ? "a datatype and a TTL" : "a datatype"),
               Kind.OPERATOR);
       case TOO_MANY ->
           new Obstacle(need + "all buckets together have too many properties", Kind.OPERATOR);
