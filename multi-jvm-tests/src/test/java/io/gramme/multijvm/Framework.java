@@ -16,7 +16,8 @@ enum Framework {
 
   /** The folder in which the shop runs. */
   Path folder() {
-    return Path.of("src/test/frameworks", name().toLowerCase(Locale.ROOT));
+    String parent = this == EXPRESS ? "../examples" : "src/test/frameworks";
+    return Path.of(parent, name().toLowerCase(Locale.ROOT));
   }
 
   /** The command that starts the shop. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.multijvm.Network.Delivery;
 import io.gramme.multijvm.Shops.Visitor;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +77,8 @@ class FrameworksTest {
   void limitsOrLocksAcrossThreeNodesWithoutARefusal(String library) {
     List<String> command = new ArrayList<>(List.of("node", "limits.mjs", library));
     redisPorts().forEach(port -> command.add(port.toString()));
-    RedisTools.output(new ProcessBuilder(command).directory(Framework.EXPRESS.folder().toFile()));
+    RedisTools.output(
+        new ProcessBuilder(command).directory(new File("src/test/frameworks/limits")));
     assertThat(JVMS.node(1).client().object("/admin/overview").toString())
         .doesNotContain("redis_refusals");
   }

@@ -35,7 +35,10 @@ class ManualShopsTest {
     }
   }
 
-  /** Maven has installed the libraries. The shops take the ports of two further nodes. */
+  /**
+   * {@code .ci/install-frameworks} has installed the libraries. The shops take the ports of two
+   * further nodes.
+   */
   private String commands() {
     Document page = Document.read(Manual.ROOT, "docs/use/redis.md");
     return Stream.of("scripts/dev-cluster stop", "visit()")

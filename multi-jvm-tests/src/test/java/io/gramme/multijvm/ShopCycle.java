@@ -41,8 +41,8 @@ record ShopCycle(Framework framework, Shops shops, RedisTools store, int databas
     store.pipe(
         database, IntStream.range(0, entries).mapToObj(i -> "SET " + name + i + " 1").toList());
     assertThat(keys()).hasSizeGreaterThan(entries);
-    eve.get("/cache/clear");
-    // A library can stop to wait for the reply.
+    // A library can stop to wait for the reply of its delete, and then reports an error.
+    eve.send("/cache/clear");
     Waiting.that("the cache is empty")
         .until(() -> keys().stream().noneMatch(it -> it.startsWith(name)));
   }

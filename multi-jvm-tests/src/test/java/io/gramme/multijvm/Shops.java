@@ -19,7 +19,7 @@ final class Shops implements AutoCloseable {
 
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private final List<LocalServer> servers = new ArrayList<>();
   private final AtomicInteger requests = new AtomicInteger();

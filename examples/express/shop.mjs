@@ -7,7 +7,7 @@ import { RedisStore as LimitStore } from 'rate-limit-redis';
 import { createClient } from 'redis';
 
 const app = express();
-const secret = 'only for tests';
+const secret = 'only for this example';
 
 const client = createClient({ url: process.env.REDIS_URL });
 await client.on('error', console.error).connect();
