@@ -31,9 +31,9 @@ class SlowestTest {
   }
 
   @Test
-  void warnsOfShareAboveTwoAndHalfTimesFirstTier() throws Exception {
+  void warnsOfShardAboveTwoAndHalfTimesFirstTier() throws Exception {
     assertThat(slowest(began("first", 25), began("ring", 21), began("ports", 11)))
-        .contains("Warning: the share ports", "4.0  first", "10.0  ring")
+        .contains("Warning: the shard ports", "4.0  first", "10.0  ring")
         .containsOnlyOnce("Warning");
   }
 

@@ -26,7 +26,7 @@ class SuitesTest {
 
   /** A class without such a tag would start its nodes in every run. */
   @Test
-  void eachClassWithNodesHasOneShareOrIsLong() {
+  void eachClassWithNodesHasOneShardOrIsLong() {
     List<Class<?>> withNodes =
         ReflectionSupport.findAllClassesInPackage(
                 getClass().getPackageName(),
