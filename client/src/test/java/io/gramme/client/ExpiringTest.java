@@ -62,7 +62,7 @@ class ExpiringTest {
         })
       assertThatIllegalArgumentException()
           .isThrownBy(() -> Options.DEFAULTS.expiring(wrong))
-          .withMessageContaining("lifetime");
+          .withMessageContaining("TTL");
   }
 
   @Test
