@@ -18,20 +18,20 @@ import org.apache.pekko.persistence.typed.javadsl.EffectFactories;
  */
 final class IdentityChecks {
 
-  /** The messages that the keeper passes to {@link #onMessage}. */
-  sealed interface Message extends RingKeeper.Command {}
+  /** The messages that the keeper passes to {@link #onStep}. */
+  sealed interface ProbeStep extends RingKeeper.Command {}
 
   /** The earlier address of a node was probed. */
   private record OldAddressProbed(Newcomer newcomer, int probesLeft, Optional<ProbeAnswer> answer)
-      implements Message {}
+      implements ProbeStep {}
 
   /** It is time to probe the earlier address of a node again. */
-  private record OldAddressDue(Newcomer newcomer, int probesLeft) implements Message {}
+  private record OldAddressDue(Newcomer newcomer, int probesLeft) implements ProbeStep {}
 
   /** It is time to check which rejected processes still run. */
-  private record RejectedDue() implements Message {}
+  private record RejectedDue() implements ProbeStep {}
 
-  private record RejectedProbed(NodeDescriptor process, boolean hasAnswered) implements Message {}
+  private record RejectedProbed(NodeDescriptor process, boolean hasAnswered) implements ProbeStep {}
 
   /** A node whose address has changed, and the next steps for both results of the probe. */
   private record Newcomer(
@@ -69,11 +69,10 @@ final class IdentityChecks {
     this.rules = rules;
   }
 
-  Effect<EncodedRingDelta, RingState> onMessage(RingState state, Message message) {
-    if (message instanceof OldAddressProbed probed) return onOldAddressProbed(state, probed);
-    if (message instanceof OldAddressDue due)
-      return probeOldAddress(due.newcomer(), due.probesLeft());
-    if (message instanceof RejectedProbed probed) return onRejectedProbed(probed);
+  Effect<EncodedRingDelta, RingState> onStep(RingState state, ProbeStep step) {
+    if (step instanceof OldAddressProbed probed) return onOldAddressProbed(state, probed);
+    if (step instanceof OldAddressDue due) return probeOldAddress(due.newcomer(), due.probesLeft());
+    if (step instanceof RejectedProbed probed) return onRejectedProbed(probed);
     return onRejectedDue();
   }
 

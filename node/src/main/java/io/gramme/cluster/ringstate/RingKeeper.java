@@ -78,7 +78,7 @@ public final class RingKeeper
 
   /** Messages that stay inside the node. */
   public sealed interface Command extends RingProtocol.Command
-      permits PeersChanged, MergeDelta, PlanBuilt, Arbitrated, IdentityChecks.Message {}
+      permits PeersChanged, MergeDelta, PlanBuilt, Arbitrated, IdentityChecks.ProbeStep {}
 
   /** The reachable peers or their addresses have changed. */
   public record PeersChanged(Peers peers) implements Command {}
@@ -215,7 +215,7 @@ public final class RingKeeper
         .onCommand(Arbitrated.class, this::onArbitrated)
         .onCommand(PublishMark.class, this::onPublishMark)
         .onCommand(Introduce.class, this::onIntroduce)
-        .onCommand(IdentityChecks.Message.class, identities::onMessage)
+        .onCommand(IdentityChecks.ProbeStep.class, this::onProbeStep)
         .onCommand(MergeDelta.class, this::onMergeDelta)
         .onCommand(PeersChanged.class, this::onPeersChanged)
         .build();
@@ -443,6 +443,11 @@ public final class RingKeeper
                             earlierStarts.getOrDefault(newcomer.id(), 0L),
                             dependencies.syncMarks().applyAsLong(newcomer.directoryId())))),
         message -> replyTo.tell(new IntroductionReply(self, message)));
+  }
+
+  private Effect<EncodedRingDelta, RingState> onProbeStep(
+      RingState state, IdentityChecks.ProbeStep step) {
+    return identities.onStep(state, step);
   }
 
   private Effect<EncodedRingDelta, RingState> onMergeDelta(RingState state, MergeDelta delta) {

@@ -52,7 +52,8 @@ final class Removals {
     var group =
         new WriteGroup(
             synced ->
-                confirm.replyTo().tell(new MatchingSynced(confirm.request(), node.id(), synced)));
+                responder.respond(
+                    confirm, new MatchingSynced(confirm.request(), node.id(), synced)));
     forEachMatching(
         confirm,
         confirm.entries(),
@@ -68,7 +69,8 @@ final class Removals {
         new WriteGroup(
             deleted -> {
               node.stats().count(Metric.TOMBSTONES_REAPED, deleted.size());
-              reap.replyTo().tell(new TombstonesReaped(reap.request(), node.id(), deleted.size()));
+              responder.respond(
+                  reap, new TombstonesReaped(reap.request(), node.id(), deleted.size()));
             });
     forEachMatching(
         reap,
@@ -106,9 +108,9 @@ final class Removals {
           var group =
               new WriteGroup(
                   expired ->
-                      expire
-                          .replyTo()
-                          .tell(new Expired(expire.request(), node.id(), expired.size(), hasMore)));
+                      responder.respond(
+                          expire,
+                          new Expired(expire.request(), node.id(), expired.size(), hasMore)));
           due.records().forEach((key, record) -> expire(key, record, expire.beforeMillis(), group));
           group.close();
         });
