@@ -58,6 +58,7 @@
         <include>bench/scenarios.conf</include>
         <include>packaging/chart/**</include>
         <include>examples/riak/*</include>
+        <include>examples/sessions/**</include>
         <include>api-pb/src/main/proto/riak.proto</include>
       </includes>
     </fileSet>

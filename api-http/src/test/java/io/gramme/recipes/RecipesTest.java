@@ -15,8 +15,6 @@ import io.gramme.client.UnavailableException;
 import io.gramme.recipes.Accounts.Profile;
 import io.gramme.recipes.DyingNodes.Moment;
 import io.gramme.recipes.Sessions.Session;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,8 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Each recipe runs once for each of its requests, whose node dies before or after the effect. */
 @Tag("tools")
 class RecipesTest {
-
-  private static final Path PAGE = Path.of("../docs/use/sessions.md");
 
   @TempDir static Path directory;
   private static LocalRing ring;
@@ -59,16 +55,6 @@ class RecipesTest {
   @AfterAll
   static void stop() throws Exception {
     ring.stop();
-  }
-
-  @Test
-  void pageHasExactlyTheseClasses() throws IOException {
-    List<String> sources = new ArrayList<>();
-    for (String name : List.of("Sessions", "Cart", "RateLimit", "Accounts", "Retry")) {
-      String source = Files.readString(Path.of("src/test/java/io/gramme/recipes", name + ".java"));
-      sources.add(source.substring(source.indexOf("/**")));
-    }
-    assertThat(blocks("java")).isEqualTo(sources);
   }
 
   @Test
@@ -154,7 +140,7 @@ class RecipesTest {
 
   @Test
   void pythonRepeatsRenewalButNoIncrement() throws Exception {
-    Path program = Files.writeString(directory.resolve("view.py"), blocks("python").get(0));
+    Path program = Path.of("../examples/sessions/view.py");
     for (int request = 1; request <= 2; request++) {
       String id = "python-" + request;
       ring.send(LocalRing.put("/types/shop/buckets/sessions/keys/" + id, "ann"));
@@ -196,12 +182,5 @@ class RecipesTest {
 
   private static long secondsLeft(String path) throws Exception {
     return Long.parseLong(ring.get("/types/" + path).header("x-gramme-expires-in").orElseThrow());
-  }
-
-  private static List<String> blocks(String language) throws IOException {
-    return Stream.of(Files.readString(PAGE).split("```" + language + "\n"))
-        .skip(1)
-        .map(text -> text.substring(0, text.indexOf("```")))
-        .toList();
   }
 }

@@ -1,2 +1,2 @@
-/** The programs of docs/use/sessions.md, and their test on a ring whose nodes die. */
+/** The test of the programs in examples/sessions, on a ring whose nodes die. */
 package io.gramme.recipes;

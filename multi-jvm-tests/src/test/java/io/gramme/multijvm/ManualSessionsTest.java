@@ -18,8 +18,6 @@ record ManualSessionsTest(DocumentationRun run) {
   @Test
   void requestsOfSessionsAndCartsReturnDocumentedResults() {
     Document page = Document.read(ROOT, "docs/use/sessions.md");
-    // RecipesTest in the module api-http runs the programs.
-    page.blocks().stream().filter(block -> !block.isCommands()).forEach(run::markAsTyped);
     List<String> printed =
         page.blocks().stream()
             .filter(Block::isCommands)
