@@ -57,6 +57,8 @@
         <include>CHANGELOG.md</include>
         <include>bench/scenarios.conf</include>
         <include>packaging/chart/**</include>
+        <include>examples/clients/*</include>
+        <include>examples/feed/*</include>
         <include>examples/riak/*</include>
         <include>examples/sessions/**</include>
         <include>api-pb/src/main/proto/riak.proto</include>

@@ -9,6 +9,7 @@ import io.gramme.multijvm.Document.Block;
 import io.gramme.multijvm.DocumentationShell.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -35,8 +36,8 @@ record ManualChangeFeedTest(DocumentationRun run) {
     assertThat(last(run.typedIn("feed", page.block("scripts/gramme props"))))
         .contains("{\"key\":\"600001\",\"deleted\":false,", "\"price\":2.50}");
 
-    Files.writeString(
-        run.folder("feed").resolve("mirror.py"), page.block("import argparse").text());
+    Path examples = Files.createDirectories(run.folder("feed").resolve("examples/feed"));
+    Files.copy(ROOT.resolve("examples/feed/mirror.py"), examples.resolve("mirror.py"));
     Block calls = page.block("python3");
     List<Outcome> outcomes = run.typedIn("feed", calls);
     assertThat(outcomes.get(0).text()).endsWith("201 orders\n");

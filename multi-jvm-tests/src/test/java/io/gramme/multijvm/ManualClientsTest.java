@@ -19,15 +19,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 record ManualClientsTest(DocumentationRun run) {
 
   @Test
-  void programsInPythonAndJavaScriptReplaceSiblingsByTheirUnion() throws IOException {
+  void programsInPythonAndJavaScriptReplaceSiblingsByTheirUnion() {
     Document page = Document.read(ROOT, "docs/use/clients.md");
-    Files.writeString(ROOT.resolve("target/cart.py"), page.block("import json").text());
-    Files.writeString(ROOT.resolve("target/cart.mjs"), page.block("/** Returns").text());
-    List<String> lines =
-        run.markAsTyped(page.block("curl")).stream().map(line -> "cd target && " + line).toList();
-    assertThat(last(lines.stream().map(run::typed).toList())).isEqualTo("bread, jam, milk, tea\n");
+    assertThat(last(run.typed(page.block("curl")))).isEqualTo("bread, jam, milk, tea\n");
 
-    for (String program : List.of("python3 target/cart.py", "node target/cart.mjs")) {
+    for (String program :
+        List.of("python3 examples/clients/cart.py", "node examples/clients/cart.mjs")) {
       String key = program.substring(0, 4);
       String cart = " http://127.0.0.1:8098/types/siblings/buckets/carts/keys/%2B" + key;
       String add = program + " 127.0.0.1:8098 +" + key;
