@@ -78,8 +78,8 @@ public final class RestoreCommand {
 
   private static final String WHOLE_CLUSTER_RISK =
       "consistent types lose their guarantee across this restore. Writes since the backup are lost,"
-          + " so a name can be granted twice, and revisions can repeat. Reset each service that"
-          + " stores the highest revision it has seen.";
+          + " so a name can be granted twice. Revisions can repeat if a clock is or was wrong: then"
+          + " reset each service that stores the highest revision it has seen.";
   private static final String FORCE_RISK =
       "consistent types lose their guarantee if a key was deleted or has expired since the backup:"
           + " its value can return. An empty data directory avoids this risk.";
@@ -90,7 +90,8 @@ public final class RestoreCommand {
   private static final String INTO_RISK =
       "the keys of consistent types (%s) arrive as copies, without conditions. They keep their"
           + " guarantee only if no client uses these types in this ring before the restore has"
-          + " ended. Revisions that clients received after the backup can repeat.";
+          + " ended. Revisions that clients received after the backup can repeat until a minute"
+          + " after the last write to the old ring, or if a clock is or was wrong.";
   private static final String FEEDS_OF_CLUSTER =
       "all change logs are lost in this restore. Consumers of change feeds receive 410, and must"
           + " resynchronize.";
