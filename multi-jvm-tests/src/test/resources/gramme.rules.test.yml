@@ -191,5 +191,5 @@ tests:
           - exp_labels: {severity: info, job: gramme}
             exp_annotations:
               summary: 'Gramme nodes have different versions for more than a day.'
-              description: 'The nodes have 2 versions. Until all have the same one, do not change the ring, and new functions are not available. Finish the upgrade, or return to the old version. Show the versions: scripts/gramme members'
+              description: 'The nodes have 2 versions. Until all have the same one, do not change the ring, and new features are not available. Finish the upgrade, or downgrade. Show the versions: scripts/gramme members'
               runbook_url: docs/operate/monitor.md#grammeversionsdiffer

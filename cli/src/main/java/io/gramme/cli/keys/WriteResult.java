@@ -16,7 +16,7 @@ import org.apache.hc.core5.http.HttpStatus;
 record WriteResult(ObjectPath key, ObjectResponse response) {
 
   private static final String UNKNOWN =
-      "The outcome is unknown: read the key before you repeat the command.";
+      "The outcome is unknown: read the key before you retry the command.";
 
   /** The failure of a write without a response. */
   static NodeUnreachableException withoutResponse(NodeUnreachableException cause) {

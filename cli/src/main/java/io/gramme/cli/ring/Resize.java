@@ -57,13 +57,13 @@ final class Resize {
   private static final Option ALLOW_FEWER =
       Option.flag("--allow-fewer-replicas", "Accept fewer members than the ring has replicas.");
   private static final Option TIMEOUT =
-      new Option("--timeout", "SECONDS", "Time after which the command returns 1 (3600).");
+      new Option("--timeout", "SECONDS", "Time after which the command exits with 1 (3600).");
   private static final Option DRAIN =
       new Option("--drain", "SECONDS", "Time for which a member is unready before it leaves (10).");
   private static final Option BEFORE_UPDATE =
       Option.flag(
           "--before-update",
-          "Then return 1 unless each member may stop within a minute, or only the last one is down.");
+          "Then exit with 1 unless each member may stop within a minute, or only the last one is down.");
   private static final Duration MAX_UPDATE_CHECK = Duration.ofMinutes(1);
   private static final Duration PAUSE = Duration.ofMillis(500);
 
