@@ -115,7 +115,7 @@ groups:
           severity: critical
         annotations:
           summary: 'A Gramme node could not write to its disk.'
-          description: '{{ $labels.instance }} could not write to its disk. Its replicas reject writes, which then depend on the other replicas. Writes resume when the disk accepts them. Check the log and the disk: df -h'
+          description: '{{ $labels.instance }} could not write to its disk. Its replicas reject writes, which then depend on the other replicas. If writes do not resume after the disk is repaired, restart the node. Check the log and the disk: df -h'
           runbook_url: docs/operate/monitor.md#grammewritesfailondisk
 
       - alert: GrammeDataDamaged
@@ -217,7 +217,7 @@ groups:
           severity: warning
         annotations:
           summary: 'A Gramme node spends more than 10% of its time in garbage collection.'
-          description: '{{ $labels.instance }} spends {{ $value | humanizePercentage }} of its time in garbage collection, and its requests are slow. Increase -Xmx in conf/jvm.options, then restart the node: scripts/gramme stop && scripts/gramme start'
+          description: '{{ $labels.instance }} spends {{ $value | humanizePercentage }} of its time in garbage collection, and its requests are slow. Give it more memory: raise gramme.memory, or -Xmx if that is set or the heap already has 4 GiB. Then restart the node: scripts/gramme stop && scripts/gramme start'
           runbook_url: docs/operate/monitor.md#grammegarbagecollection
 
       - alert: GrammeFilesNearLimit
