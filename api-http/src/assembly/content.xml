@@ -59,6 +59,7 @@
         <include>packaging/chart/**</include>
         <include>examples/clients/*</include>
         <include>examples/feed/*</include>
+        <include>examples/operate/*</include>
         <include>examples/riak/*</include>
         <include>examples/sessions/**</include>
         <include>api-pb/src/main/proto/riak.proto</include>
