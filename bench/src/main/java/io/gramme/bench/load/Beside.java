@@ -1,5 +1,6 @@
 package io.gramme.bench.load;
 
+import io.gramme.bench.process.ProcessFigures;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -13,7 +14,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Measures two clusters alternately and prints the ratios of this tree to the other.
+ * Measures two clusters alternately and prints the ratios of this tree to the other. The idle
+ * cluster keeps running: after a pause its members would suspect each other, and each turn would
+ * measure their hints and repairs.
  *
  * <p>Exit codes: 0 if the CPU time of no scenario exceeds the limit, 1 if one does or could not
  * run, 2 for invalid arguments.
@@ -44,7 +47,9 @@ public final class Beside extends ScenarioCommand {
   }
 
   private Side side(List<LoadedNode> targets, Scenarios scenarios) {
-    return new Side(new PausedCluster(targets), preparation(targets, REQUEST_TIMEOUT), scenarios);
+    if (targets.stream().anyMatch(target -> target.pid() == 0))
+      throw new IllegalArgumentException("the pid of a node is missing; use host:port@pid");
+    return new Side(targets, preparation(targets, REQUEST_TIMEOUT), scenarios);
   }
 
   /**
@@ -54,19 +59,15 @@ public final class Beside extends ScenarioCommand {
    */
   private record Turn(Measurement load, long anonymousBytes) {}
 
-  private record Side(PausedCluster cluster, Preparation preparation, Scenarios scenarios) {
+  private record Side(List<LoadedNode> nodes, Preparation preparation, Scenarios scenarios) {
 
     /** Runs a scenario with the fields of this side. */
     Turn measure(Scenario common) throws IOException, InterruptedException {
       Scenario scenario = scenarios.named(common.name()).get(0);
-      cluster.resume();
-      try {
-        preparation.prepare(scenario);
-        LoadRun run = new LoadRun(cluster.targets(), scenario, REQUEST_TIMEOUT, () -> false);
-        return new Turn(run.measure(), cluster.anonymousBytes());
-      } finally {
-        cluster.pause();
-      }
+      preparation.prepare(scenario);
+      return new Turn(
+          new LoadRun(nodes, scenario, REQUEST_TIMEOUT, () -> false).measure(),
+          nodes.stream().mapToLong(each -> ProcessFigures.of(each.pid()).anonymousBytes()).sum());
     }
   }
 
@@ -84,8 +85,7 @@ public final class Beside extends ScenarioCommand {
 
     int run(Scenarios scenarios) throws IOException, InterruptedException {
       List<Scenario> measured = measured(scenarios);
-      thisTree.cluster().pause();
-      other.cluster().pause();
+
       warmUp(scenarios, this::runOnBoth);
       out.println(
           "| scenario | turns | server µs/op, ratio (95 %) | ops/s, ratio (95 %) "
