@@ -1,7 +1,6 @@
 package io.gramme.cluster.ringstate;
 
 import io.gramme.cluster.liveness.NodeDescriptor;
-import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.cluster.liveness.PeerProbe;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.ringstate.RingProtocol.Adopt;
@@ -14,10 +13,8 @@ import io.gramme.cluster.ringstate.RingProtocol.GetRingSnapshot;
 import io.gramme.cluster.ringstate.RingProtocol.Introduce;
 import io.gramme.cluster.ringstate.RingProtocol.IntroductionReply;
 import io.gramme.cluster.ringstate.RingProtocol.MeetMember;
-import io.gramme.cluster.ringstate.RingProtocol.NotStored;
 import io.gramme.cluster.ringstate.RingProtocol.Order;
 import io.gramme.cluster.ringstate.RingProtocol.Outcome;
-import io.gramme.cluster.ringstate.RingProtocol.Planned;
 import io.gramme.cluster.ringstate.RingProtocol.ProposeVersion;
 import io.gramme.cluster.ringstate.RingProtocol.PublishMark;
 import io.gramme.cluster.ringstate.RingProtocol.Refused;
@@ -25,26 +22,16 @@ import io.gramme.cluster.ringstate.RingProtocol.RingAdopted;
 import io.gramme.cluster.ringstate.RingProtocol.SnapshotRead;
 import io.gramme.cluster.ringstate.RingProtocol.Stage;
 import io.gramme.cluster.ringstate.RingProtocol.StageNewcomer;
-import io.gramme.cluster.ringstate.RingProtocol.Unconfirmed;
-import io.gramme.cluster.ringstate.RingProtocol.VersionDecided;
 import io.gramme.cluster.ringstate.RingRules.Decision;
 import io.gramme.cluster.ringstate.RingRules.Refuse;
 import io.gramme.core.model.JournalError;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
-import io.gramme.core.ring.plan.MembershipPlan;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -78,7 +65,7 @@ public final class RingKeeper
 
   /** Messages that stay inside the node. */
   public sealed interface Command extends RingProtocol.Command
-      permits PeersChanged, MergeDelta, PlanBuilt, Arbitrated, IdentityChecks.ProbeStep {}
+      permits PeersChanged, MergeDelta, Commits.CommitStep, IdentityChecks.ProbeStep {}
 
   /** The reachable peers or their addresses have changed. */
   public record PeersChanged(Peers peers) implements Command {}
@@ -89,15 +76,6 @@ public final class RingKeeper
    * @param whenMerged receives the state after the merge; must not block
    */
   record MergeDelta(RingDelta delta, Consumer<RingState> whenMerged) implements Command {}
-
-  /** The plan for a commit is ready. */
-  private record PlanBuilt(MembershipPlan plan, Set<NodeId> answering, Commit commit)
-      implements Command {}
-
-  /** The arbiter has replied to the proposal of a delta; the reply is empty after a timeout. */
-  private record Arbitrated(
-      Arbiter arbiter, RingDelta delta, Optional<VersionDecided> reply, ActorRef<Outcome> client)
-      implements Command {}
 
   /**
    * The dependencies of the actor.
@@ -127,25 +105,11 @@ public final class RingKeeper
 
   private static final int SNAPSHOT_EVERY = 100;
 
-  /** For changes that peers and transfers send again if they were not stored. */
-  private static final Consumer<JournalError> IGNORED = reason -> {};
-
-  private final ActorContext<RingProtocol.Command> context;
   private final Dependencies dependencies;
-  private final NodeRefs<RingGossip.Command> gossips;
   private final RingRules rules;
+  private final RingJournal journal;
+  private final Commits commits;
   private final IdentityChecks identities;
-
-  /**
-   * Receives the error if the current event is not stored. The journal writes one event at a time.
-   */
-  private Consumer<JournalError> whenNotStored = IGNORED;
-
-  /** For each node, the last start before the one in the address book. */
-  private final Map<NodeId, Long> earlierStarts = new HashMap<>();
-
-  private Peers peers = Peers.NONE;
-  private Optional<Ring> published = Optional.empty();
 
   public static Behavior<RingProtocol.Command> create(Dependencies dependencies) {
     return Behaviors.setup(
@@ -158,10 +122,10 @@ public final class RingKeeper
     super(
         PersistenceId.ofUniqueId("ring"),
         SupervisorStrategy.restartWithBackoff(Duration.ofMillis(500), Duration.ofSeconds(30), 0.2));
-    this.context = context;
     this.dependencies = dependencies;
-    this.gossips = NodeRefs.ofPeers(RingGossip.PATH, context.getSystem());
     this.rules = new RingRules(dependencies.self());
+    this.journal = new RingJournal(context, Effect(), dependencies);
+    this.commits = new Commits(context, Effect(), dependencies, rules, journal);
     this.identities = new IdentityChecks(context, Effect(), dependencies, rules);
   }
 
@@ -208,11 +172,10 @@ public final class RingKeeper
         .onCommand(Stage.class, this::onStage)
         .onCommand(StageNewcomer.class, this::onStageNewcomer)
         .onCommand(Clear.class, this::onClear)
-        .onCommand(GetPlan.class, this::onGetPlan)
-        .onCommand(Commit.class, this::onCommit)
-        .onCommand(PlanBuilt.class, this::onPlanBuilt)
-        .onCommand(ProposeVersion.class, this::onProposeVersion)
-        .onCommand(Arbitrated.class, this::onArbitrated)
+        .onCommand(GetPlan.class, commits::onGetPlan)
+        .onCommand(Commit.class, commits::onCommit)
+        .onCommand(Commits.CommitStep.class, this::onCommitStep)
+        .onCommand(ProposeVersion.class, commits::onProposeVersion)
         .onCommand(PublishMark.class, this::onPublishMark)
         .onCommand(Introduce.class, this::onIntroduce)
         .onCommand(IdentityChecks.ProbeStep.class, this::onProbeStep)
@@ -227,21 +190,16 @@ public final class RingKeeper
         .onSignal(RecoveryCompleted.class, (state, signal) -> onRecovered(state))
         .onSignal(
             JournalPersistRejected.class,
-            (state, signal) -> onNotStored(JournalError.NOT_ENCODABLE))
+            (state, signal) -> journal.onNotStored(JournalError.NOT_ENCODABLE))
         .onSignal(
-            JournalPersistFailed.class, (state, signal) -> onNotStored(JournalError.WRITE_FAILED))
+            JournalPersistFailed.class,
+            (state, signal) -> journal.onNotStored(JournalError.WRITE_FAILED))
         .build();
   }
 
   private void onRecovered(RingState state) {
-    publish(state);
+    journal.publish(state);
     identities.onRecovered();
-  }
-
-  private void onNotStored(JournalError reason) {
-    Consumer<JournalError> handler = whenNotStored;
-    whenNotStored = IGNORED;
-    handler.accept(reason);
   }
 
   private static boolean isLate(RingProtocol.Command command) {
@@ -259,26 +217,26 @@ public final class RingKeeper
   private Effect<EncodedRingDelta, RingState> onCreateRing(RingState state, CreateRing create) {
     Decision decision =
         rules.create(state, create.descriptors(), create.partitions(), create.replicas());
-    return perform(state, decision, create.replyTo(), RingKeeper::adopted);
+    return journal.perform(state, decision, create.replyTo(), RingKeeper::adopted);
   }
 
   private Effect<EncodedRingDelta, RingState> onAdopt(RingState state, Adopt adopt) {
-    return perform(
+    return journal.perform(
         state, rules.adopt(state, adopt.snapshot()), adopt.replyTo(), RingKeeper::adopted);
   }
 
   private Effect<EncodedRingDelta, RingState> onMeetMember(RingState state, MeetMember meet) {
     Decision decision = rules.meet(state, meet.member(), meet.snapshot());
     if (decision instanceof Refuse)
-      return perform(state, decision, meet.replyTo(), RingKeeper::adopted);
+      return journal.perform(state, decision, meet.replyTo(), RingKeeper::adopted);
     return identities.check(
         state,
         meet.member(),
-        now -> perform(now, decision, meet.replyTo(), RingKeeper::adopted),
+        now -> journal.perform(now, decision, meet.replyTo(), RingKeeper::adopted),
         message -> meet.replyTo().tell(Refused.because(message)));
   }
 
-  private static Outcome adopted(RingState state) {
+  static Outcome adopted(RingState state) {
     return state
         .ring()
         .<Outcome>map(ring -> new RingAdopted(ring.id(), ring.version().epoch()))
@@ -297,7 +255,7 @@ public final class RingKeeper
 
   private Effect<EncodedRingDelta, RingState> onStage(RingState state, Stage stage) {
     Decision decision = rules.stage(state, stage.change(), dependencies.wallMillis().getAsLong());
-    return perform(state, decision, stage.replyTo(), RingKeeper::staged);
+    return journal.perform(state, decision, stage.replyTo(), RingKeeper::staged);
   }
 
   private Effect<EncodedRingDelta, RingState> onStageNewcomer(
@@ -306,7 +264,7 @@ public final class RingKeeper
         state,
         stage.newcomer(),
         now ->
-            perform(
+            journal.perform(
                 now,
                 rules.stageNewcomer(
                     now, stage.change(), stage.newcomer(), dependencies.wallMillis().getAsLong()),
@@ -317,111 +275,16 @@ public final class RingKeeper
 
   private Effect<EncodedRingDelta, RingState> onClear(RingState state, Clear clear) {
     Decision decision = rules.clear(state, dependencies.wallMillis().getAsLong());
-    return perform(state, decision, clear.replyTo(), RingKeeper::staged);
+    return journal.perform(state, decision, clear.replyTo(), RingKeeper::staged);
   }
 
   private static Outcome staged(RingState state) {
     return new ChangesStaged(state.staged());
   }
 
-  private Effect<EncodedRingDelta, RingState> onGetPlan(RingState state, GetPlan get) {
-    ActorRef<Outcome> client = get.replyTo();
-    return plan(state, client, (plan, answering) -> client.tell(new Planned(plan)));
-  }
-
-  private Effect<EncodedRingDelta, RingState> onCommit(RingState state, Commit commit) {
-    ActorRef<RingProtocol.Command> self = context.getSelf();
-    return plan(
-        state,
-        commit.replyTo(),
-        (plan, answering) -> self.tell(new PlanBuilt(plan, answering, commit)));
-  }
-
-  private Effect<EncodedRingDelta, RingState> plan(
-      RingState state, ActorRef<Outcome> client, BiConsumer<MembershipPlan, Set<NodeId>> then) {
-    if (state.isBlank()) {
-      client.tell(Refused.because("there is no ring"));
-      return Effect().none();
-    }
-    List<ActorRef<RingGossip.Command>> others = new ArrayList<>();
-    for (NodeId peer : state.addresses().entries().keySet()) {
-      if (peers.isReachable(peer)) others.add(gossips.on(peer, peers));
-    }
-    var own =
-        RingGossip.PlanInputsReply.of(dependencies.self().id(), state, dependencies.report().get());
-    context.spawnAnonymous(
-        PlanBuilder.create(new PlanBuilder.Request(state, others, own, then, client)));
-    return Effect().none();
-  }
-
-  private Effect<EncodedRingDelta, RingState> onPlanBuilt(RingState state, PlanBuilt built) {
-    Decision decision =
-        rules.commit(
-            state,
-            built.plan(),
-            built.commit().plan(),
-            built.commit().force(),
-            dependencies.wallMillis().getAsLong());
-    Optional<Arbiter> other =
-        Arbiter.of(state, built.answering())
-            .filter(it -> !built.commit().force() && !it.node().equals(dependencies.self().id()));
-    return other.isPresent() && decision instanceof RingRules.Accept accept
-        ? propose(other.get(), accept.delta(), built.commit().replyTo())
-        : perform(state, decision, built.commit().replyTo(), RingKeeper::adopted);
-  }
-
-  private Effect<EncodedRingDelta, RingState> propose(
-      Arbiter arbiter, RingDelta delta, ActorRef<Outcome> client) {
-    long until = dependencies.wallMillis().getAsLong() + Arbiter.VALID_FOR.toMillis();
-    context.ask(
-        VersionDecided.class,
-        NodeRefs.<ProposeVersion>ofPeers(PATH, context.getSystem()).on(arbiter.node(), peers),
-        Arbiter.TIMEOUT,
-        replyTo ->
-            new ProposeVersion(dependencies.self(), EncodedRingDelta.of(delta), until, replyTo),
-        (reply, failure) -> new Arbitrated(arbiter, delta, Optional.ofNullable(reply), client));
-    return Effect().none();
-  }
-
-  private Effect<EncodedRingDelta, RingState> onProposeVersion(
-      RingState state, ProposeVersion proposal) {
-    var self = new Arbiter(dependencies.self().id());
-    Consumer<String> reply = text -> proposal.replyTo().tell(new VersionDecided(text));
-    Optional<String> objection =
-        self.objection(state, proposal, dependencies.wallMillis().getAsLong());
-    if (objection.isPresent()) {
-      reply.accept(objection.get());
-      return Effect().none();
-    }
-    RingDelta delta = proposal.page().decoded();
-    return merge(
-        state,
-        delta,
-        now -> {
-          dependencies.delta().accept(delta);
-          reply.accept("");
-        },
-        error -> self.objection(error).ifPresent(reply));
-  }
-
-  /** A version that the arbiter has stored is in force, also if this node cannot store it. */
-  private Effect<EncodedRingDelta, RingState> onArbitrated(RingState state, Arbitrated result) {
-    ActorRef<Outcome> client = result.client();
-    if (result.reply().filter(it -> it.objection().isEmpty()).isEmpty()) {
-      client.tell(
-          result
-              .reply()
-              .<Outcome>map(it -> Refused.because(it.objection()))
-              .orElse(new Unconfirmed(result.arbiter().toString())));
-      return Effect().none();
-    }
-    Outcome adopted = adopted(state.merge(result.delta()));
-    return merge(state, result.delta(), now -> client.tell(adopted), error -> client.tell(adopted));
-  }
-
   private Effect<EncodedRingDelta, RingState> onPublishMark(RingState state, PublishMark marks) {
     RingDelta delta = rules.mark(state, marks.of(), marks.partition(), marks.mark()).delta();
-    return merge(state, delta, now -> dependencies.delta().accept(delta));
+    return journal.merge(state, delta, now -> dependencies.delta().accept(delta));
   }
 
   private Effect<EncodedRingDelta, RingState> onIntroduce(RingState state, Introduce introduce) {
@@ -432,7 +295,7 @@ public final class RingKeeper
         state,
         newcomer,
         now ->
-            merge(
+            journal.merge(
                 now,
                 rules.withAddress(now, newcomer).delta(),
                 done ->
@@ -440,7 +303,7 @@ public final class RingKeeper
                         new IntroductionReply(
                             self,
                             "",
-                            earlierStarts.getOrDefault(newcomer.id(), 0L),
+                            journal.earlierStart(newcomer.id()),
                             dependencies.syncMarks().applyAsLong(newcomer.directoryId())))),
         message -> replyTo.tell(new IntroductionReply(self, message)));
   }
@@ -452,86 +315,19 @@ public final class RingKeeper
 
   private Effect<EncodedRingDelta, RingState> onMergeDelta(RingState state, MergeDelta delta) {
     if (rules.mayMerge(state, delta.delta()))
-      return merge(state, delta.delta(), delta.whenMerged());
+      return journal.merge(state, delta.delta(), delta.whenMerged());
     delta.whenMerged().accept(state);
     return Effect().none();
   }
 
+  private Effect<EncodedRingDelta, RingState> onCommitStep(
+      RingState state, Commits.CommitStep step) {
+    return commits.onStep(state, step);
+  }
+
   private Effect<EncodedRingDelta, RingState> onPeersChanged(
       RingState state, PeersChanged changed) {
-    peers = changed.peers();
+    commits.onPeers(changed.peers());
     return Effect().none();
-  }
-
-  private Effect<EncodedRingDelta, RingState> perform(
-      RingState state,
-      Decision decision,
-      ActorRef<Outcome> replyTo,
-      Function<RingState, Outcome> outcome) {
-    if (decision instanceof Refuse refuse) {
-      replyTo.tell(new Refused(refuse.reasons()));
-      return Effect().none();
-    }
-    RingDelta delta = ((RingRules.Accept) decision).delta();
-    return merge(
-        state,
-        delta,
-        now -> {
-          dependencies.delta().accept(delta);
-          replyTo.tell(outcome.apply(now));
-        },
-        reason -> replyTo.tell(new NotStored(reason)));
-  }
-
-  private Effect<EncodedRingDelta, RingState> merge(
-      RingState state, RingDelta delta, Consumer<RingState> then) {
-    return merge(state, delta, then, IGNORED);
-  }
-
-  private Effect<EncodedRingDelta, RingState> merge(
-      RingState state,
-      RingDelta delta,
-      Consumer<RingState> then,
-      Consumer<JournalError> ifNotStored) {
-    if (state.merge(delta).equals(state)) {
-      then.accept(state);
-      return Effect().none();
-    }
-    if (dependencies.isDiskFull().getAsBoolean()) {
-      ifNotStored.accept(JournalError.DISK_FULL);
-      return Effect().none();
-    }
-    whenNotStored = ifNotStored;
-    return Effect()
-        .persist(EncodedRingDelta.of(delta))
-        .thenRun(
-            now -> {
-              whenNotStored = IGNORED;
-              rememberStarts(state.addresses(), delta.addresses());
-              // A node that joins again with a new directory has lost nothing.
-              now.ring().ifPresent(ring -> earlierStarts.keySet().retainAll(ring.participants()));
-              for (var superseded : now.supersededSince(state)) {
-                context
-                    .getLog()
-                    .warn("Ring version superseded: {}. Current version: {}", superseded, now);
-              }
-              publish(now);
-              then.accept(now);
-            });
-  }
-
-  private void rememberStarts(AddressBook before, AddressBook changed) {
-    for (NodeId id : changed.entries().keySet())
-      before
-          .of(id)
-          .filter(known -> known.startCount() < changed.entries().get(id).startCount())
-          .ifPresent(known -> earlierStarts.put(id, known.startCount()));
-  }
-
-  private void publish(RingState state) {
-    dependencies.state().accept(state);
-    if (state.ring().equals(published)) return;
-    published = state.ring();
-    published.ifPresent(dependencies.ring());
   }
 }
