@@ -8,12 +8,15 @@ import io.gramme.cli.session.NodeClient;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
+import io.gramme.core.model.Blob;
+import io.gramme.service.backup.RecordBatch;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -28,7 +31,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The export and {@code empty} of buckets with two ranges in each partition, in a ring of five. */
+/**
+ * The import, export and {@code empty} of buckets with two ranges in each partition, in a ring of
+ * five.
+ */
 @Tag("ports")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RangesTest {
@@ -139,6 +145,35 @@ class RangesTest {
 
     assertThat(run(network, "empty", "lost", "--yes").out()).startsWith("Deleted at least ");
     assertThat(run(network, "count", "lost").out()).isEqualTo("0\n");
+  }
+
+  @Test
+  @Order(3)
+  void importsInLargeBatchesAndInSmallOnesAfterALostResponse() throws Exception {
+    int keys = 3_000;
+    Path rows =
+        Files.write(
+            folder.resolve("many.jsonl"),
+            IntStream.range(0, keys).mapToObj("{\"id\":%d}"::formatted).toList());
+    AtomicInteger large = new AtomicInteger();
+    Network network = new Network(it -> isLargeBatch(it) && large.incrementAndGet() % 2 == 1);
+    // A busy machine keeps the batches small, and later runs have warm code.
+    for (int attempt = 0; attempt < 5 && large.get() < 2; attempt++) {
+      String bucket = "many" + attempt;
+      List<String> words =
+          new ArrayList<>(List.of("import", rows.toString(), "--key", "id", "--bucket", bucket));
+      words.addAll(List.of("--state", folder.resolve(bucket).toString()));
+      assertThat(run(network, words.toArray(String[]::new)).out()).contains(keys + " copied");
+      assertThat(run(network, words.toArray(String[]::new)).out()).contains(keys + " equal");
+      assertThat(run(network, "count", bucket).out()).isEqualTo(keys + "\n");
+    }
+    assertThat(large).hasValueGreaterThan(1);
+  }
+
+  private static boolean isLargeBatch(ObjectRequest request) {
+    return request.path().equals("/internal/records")
+        && RecordBatch.fromBytes(Blob.wrap(request.body())).items().size()
+            > RecordBatch.SLICE_ITEMS;
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.gramme.http;
 
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Key;
+import io.gramme.service.backup.RecordBatch;
 import io.gramme.service.bulk.BulkRecords;
 import io.gramme.service.bulk.Range;
 import java.util.List;
@@ -12,6 +13,11 @@ import java.util.concurrent.CompletionStage;
 
 /** Leaves all work to the requests for single keys. */
 final class NoBulk implements BulkRecords {
+
+  @Override
+  public int maxKeys() {
+    return RecordBatch.SLICE_ITEMS;
+  }
 
   @Override
   public CompletionStage<Map<Key, Siblings>> read(List<Key> keys) {

@@ -26,7 +26,7 @@ class ScriptStyleTest {
     // Scripts and their libraries share variables, and Debian's functions have optional arguments.
     command.add("--exclude=SC2034,SC2154,SC2119");
     int options = command.size();
-    for (String directory : List.of(".ci", "scripts", "bench/lib", "packaging"))
+    for (String directory : List.of(".ci", "scripts", "bench/lib", "packaging", "examples/operate"))
       try (Stream<Path> files = Files.walk(ROOT.resolve(directory))) {
         files.filter(ScriptStyleTest::isScript).map(Path::toString).sorted().forEach(command::add);
       }

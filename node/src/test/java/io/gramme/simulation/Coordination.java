@@ -3,6 +3,8 @@ package io.gramme.simulation;
 import io.gramme.core.model.NodeId;
 import io.gramme.repair.ReplyTo;
 import io.gramme.replica.hints.HintProtocol;
+import io.gramme.replica.vnode.RunningBundle;
+import io.gramme.replica.vnode.protocol.BundleProtocol.Bundle;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import io.gramme.request.coordination.running.CoordinationProtocol.ForwardedWrite;
@@ -46,6 +48,20 @@ final class Coordination implements Transport {
           world.observers.onSent(process, node, command);
           step(node, there -> there.replica.receive(command));
         });
+  }
+
+  @Override
+  public void sendBundle(NodeId node, Bundle bundle) {
+    process.send(
+        node,
+        there ->
+            RunningBundle.begin(
+                bundle, partition -> part -> there.enqueue(() -> perform(there, part))));
+  }
+
+  /** Other messages, pauses and crashes can come between two parts of a bundle. */
+  private void perform(NodeProcess there, Command part) {
+    world.stalls.stepOfVnode(there, () -> there.replica.receive(part));
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.gramme.core.model.Key;
 import io.gramme.core.model.Value;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.Stage;
+import io.gramme.replica.vnode.protocol.BundleProtocol.PerformPart;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol;
 import io.gramme.replica.vnode.protocol.TransferProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
@@ -38,6 +39,8 @@ public final class Messages {
           at,
           it.key(),
           () -> "Merge(%s) for %s".formatted(text(it.siblings(), it.policy()), it.cause()));
+    } else if (command instanceof PerformPart it) {
+      for (Command each : it.commands()) note(at, each);
     } else if (command instanceof VnodeProtocol.CreateVersion it) {
       note(at, it.key(), () -> "CreateVersion, N=" + it.policy().replicas());
     } else if (command instanceof MaintenanceProtocol.SyncMatching it) {

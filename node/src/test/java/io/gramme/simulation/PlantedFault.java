@@ -72,8 +72,10 @@ public enum PlantedFault {
   WRITE_MISSES_DECLARATION,
   /** The read of a batch counts a replica that it has not asked as one that agrees. */
   BATCH_COUNTS_UNASKED_REPLICA,
-  /** The read of an import takes the copy of its own node for that of each primary. */
-  BULK_READ_TRUSTS_OWN_REPLICA,
+  /** The read of an import takes the first response for that of each primary. */
+  BULK_READ_TRUSTS_ONE_REPLICA,
+  /** A bundle confirms the merges of a part that no vnode has performed. */
+  BUNDLE_SKIPS_A_PART,
   /** A range takes an unfinished response for the end of its partition. */
   RANGE_PASSES_SHORTER_RESPONSE,
   /** The tombstones of a range have the time at which they leave. */

@@ -64,12 +64,18 @@ public final class RecordsResource {
             .ofBatch();
   }
 
-  /** {@code GET .../records?names=BASE64URL}: a {@link RecordPage}. */
+  /**
+   * {@code GET .../records?names=BASE64URL}, or {@code POST} with the names as its body: a {@link
+   * RecordPage}.
+   */
   public DeferredResponse deferred(Request request, BucketPath path) {
-    if (!request.isRead()) return DeferredResponse.now(Response.notAllowed(request, "HEAD, GET"));
+    if (!request.isRead() && !request.method().equals("POST"))
+      return DeferredResponse.now(Response.notAllowed(request, "HEAD, GET, POST"));
     try {
-      Blob names = request.query().base64("names").orElse(Blob.EMPTY);
-      List<Key> keys = RecordPage.requestedKeys(path.toBucket(), names);
+      Blob names =
+          request.isRead() ? request.query().base64("names").orElse(Blob.EMPTY) : request.body();
+      List<Key> requested = RecordPage.requestedKeys(path.toBucket(), names);
+      List<Key> keys = requested.subList(0, Math.min(requested.size(), bulk.maxKeys()));
       long nowMillis = store.nowMillis();
       if (keys.size() < MIN_BULK_KEYS) return read(request, keys, Map.of(), nowMillis);
       return new DeferredResponse.LaterAny(

@@ -167,7 +167,8 @@ final class BackupUpload {
 
   private void add(RecordBatch.Item item, int partition) {
     long bytes = item.bytes();
-    if (batch.size() == RecordBatch.MAX_ITEMS || batchBytes + bytes > BATCH_BYTES) flush(partition);
+    if (batch.size() == RecordBatch.SLICE_ITEMS || batchBytes + bytes > BATCH_BYTES)
+      flush(partition);
     batch.add(item);
     batchBytes += bytes;
   }

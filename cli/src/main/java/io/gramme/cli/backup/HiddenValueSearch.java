@@ -44,7 +44,7 @@ final class HiddenValueSearch implements AutoCloseable {
     if (!batch.isEmpty() && !batch.get(0).key().bucket().equals(key.bucket())) flush();
     batch.add(new RecordBatch.Item(key, restored));
     batchBytes += restored.maxEncodedBytes();
-    if (batch.size() == RecordBatch.MAX_ITEMS || batchBytes > BATCH_BYTES) flush();
+    if (batch.size() == RecordBatch.SLICE_ITEMS || batchBytes > BATCH_BYTES) flush();
   }
 
   /** Waits for all reads. */

@@ -4,6 +4,7 @@ import io.gramme.cli.importing.Item;
 import io.gramme.cli.importing.Source;
 import io.gramme.cli.input.InputFile;
 import io.gramme.cli.input.InvalidFileException;
+import io.gramme.cli.lines.LastProperties;
 import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.terminal.Console;
@@ -13,6 +14,7 @@ import io.gramme.core.model.Bucket;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The items of a file in any format. */
@@ -23,7 +25,7 @@ final class FileSource implements Source {
     Optional<Item> next();
 
     /** See {@link Source#declaredTypes}. */
-    default List<Item.Properties> declaredTypes() {
+    default List<Item.Properties> declaredTypes(LastProperties last) {
       return List.of();
     }
 
@@ -51,12 +53,14 @@ final class FileSource implements Source {
   private final InputFile file;
   private final long size;
   private final String fingerprint;
+  private final LastProperties last;
   private final Items items;
 
-  private FileSource(InputFile file, String fingerprint, Items items) {
+  private FileSource(InputFile file, String fingerprint, LastProperties last, Items items) {
     this.file = file;
     this.size = file.size();
     this.fingerprint = fingerprint;
+    this.last = last;
     this.items = items;
   }
 
@@ -70,11 +74,15 @@ final class FileSource implements Source {
     ProgressMeter meter = console.meter();
     try {
       long size = file.size();
-      String fingerprint =
-          file.check(() -> meter.show("checking", file.position(), size, ProgressBar.BYTES))
-              + options;
+      LastProperties last = new LastProperties();
+      Consumer<String> onPart =
+          part -> {
+            last.add(part);
+            meter.show("checking", file.position(), size, ProgressBar.BYTES);
+          };
+      String fingerprint = file.check(onPart) + options;
       meter.end();
-      return new FileSource(file, fingerprint, items.get());
+      return new FileSource(file, fingerprint, last, items.get());
     } catch (RuntimeException e) {
       meter.end();
       file.close();
@@ -99,7 +107,7 @@ final class FileSource implements Source {
 
   @Override
   public List<Item.Properties> declaredTypes() {
-    return items.declaredTypes();
+    return items.declaredTypes(last);
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.gramme.cli.input.ColumnNames;
 import io.gramme.cli.input.InputFile;
 import io.gramme.cli.input.InvalidFileException;
 import io.gramme.cli.lines.ExportReader;
+import io.gramme.cli.lines.LastProperties;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
@@ -91,8 +92,8 @@ record ImportedExport(FileSource.Items selected, Optional<Blob> into) implements
   }
 
   @Override
-  public List<Item.Properties> declaredTypes() {
-    return selected.declaredTypes();
+  public List<Item.Properties> declaredTypes(LastProperties last) {
+    return selected.declaredTypes(last);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.gramme.cli.files;
 import io.gramme.cli.importing.Item;
 import io.gramme.cli.input.InputFile;
 import io.gramme.cli.lines.ExportReader;
+import io.gramme.cli.lines.LastProperties;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.core.model.Blob;
 import java.util.List;
@@ -48,8 +49,10 @@ public record Selection(List<String> types, List<String> buckets) {
       }
 
       @Override
-      public List<Item.Properties> declaredTypes() {
-        return ExportReader.typesIn(file).stream().filter(type -> contains(type.scope())).toList();
+      public List<Item.Properties> declaredTypes(LastProperties last) {
+        return ExportReader.typesIn(file, last).stream()
+            .filter(type -> contains(type.scope()))
+            .toList();
       }
     };
   }

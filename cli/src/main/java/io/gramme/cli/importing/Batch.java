@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Consecutive items of a source, whose keys have one bucket. One thread fills it, one runs it. */
 final class Batch {
 
-  private static final long MAX_BYTES = 256 << 10;
+  private static final long MAX_BYTES = 512 << 10;
 
   private final List<Item> items = new ArrayList<>();
   private Optional<Bucket> bucket = Optional.empty();
@@ -69,11 +69,13 @@ final class Batch {
     }
   }
 
+  /** The node reads more records than it returns, so large ones are requested a few at a time. */
   private void drain(List<Loaded> loaded, List<Outcome> outcomes) {
-    while (!loaded.isEmpty()) {
-      List<Outcome> first = work.onKeys(List.copyOf(loaded));
+    for (int size = loaded.size(); !loaded.isEmpty(); ) {
+      List<Outcome> first = work.onKeys(List.copyOf(loaded.subList(0, size)));
       outcomes.addAll(first);
       loaded.subList(0, first.size()).clear();
+      size = Math.min(loaded.size(), 2 * first.size());
     }
   }
 }

@@ -35,7 +35,12 @@ record ConsistentCopy(
   @Override
   public List<Outcome> onKeys(List<Loaded> keys) {
     List<Outcome> outcomes = new ArrayList<>();
-    new Attempts(keys.stream().map(key -> new OpenKey(key, Optional.empty(), 0)).toList(), outcomes)
+    new Attempts(
+            keys.stream()
+                .limit(RecordBatch.SLICE_ITEMS)
+                .map(key -> new OpenKey(key, Optional.empty(), 0))
+                .toList(),
+            outcomes)
         .run();
     return outcomes;
   }

@@ -5,7 +5,6 @@ import io.gramme.cli.records.RingRecords;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.causality.ImportWriter;
-import io.gramme.service.backup.RecordBatch;
 import io.gramme.service.backup.RecordPage;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,13 +28,14 @@ public record FollowingCopy(
   public List<Outcome> copy(
       List<Item.Entry> entries, BucketProperties properties, ExistingKeys existing) {
     List<Outcome> outcomes = new ArrayList<>();
-    for (int from = 0; from < entries.size(); from += RecordBatch.MAX_ITEMS) {
+    while (outcomes.size() < entries.size()) {
+      int from = outcomes.size();
       Mode.BucketWork work = work(entries.get(from), properties, existing);
       Batch batch = new Batch();
       entries
-          .subList(from, Math.min(entries.size(), from + RecordBatch.MAX_ITEMS))
+          .subList(from, Math.min(entries.size(), from + records.batchSize().keys()))
           .forEach(entry -> batch.add(entry, work));
-      outcomes.addAll(batch.run());
+      outcomes.addAll(records.batchSize().timing(batch::run));
     }
     return outcomes;
   }

@@ -1,6 +1,5 @@
 package io.gramme.cli.importing;
 
-import io.gramme.service.backup.RecordBatch;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -18,9 +17,9 @@ final class Pace {
   }
 
   /** The number of keys in a batch. A low rate has small batches, so that the load is even. */
-  int batchSize() {
+  int batchSize(int max) {
     int even = rate.orElse(Integer.MAX_VALUE) / BATCHES_PER_SECOND;
-    return Math.max(1, Math.min(RecordBatch.MAX_ITEMS, even));
+    return Math.max(1, Math.min(max, even));
   }
 
   /** Waits until the rate allows the next keys. */

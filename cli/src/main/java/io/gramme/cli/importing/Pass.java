@@ -23,6 +23,9 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Pass implements AutoCloseable {
 
   private static final String KEYS = "keys";
+  private static final int KEYS_PER_REPORT = 64;
+  private static final int LARGE_BATCHES_IN_FLIGHT = 3;
+  private static final int MIN_KEYS_IN_FLIGHT = 512;
 
   /**
    * The result of a batch.
@@ -80,7 +83,7 @@ final class Pass implements AutoCloseable {
     Item unique = item instanceof Item.Entry entry ? unique(entry) : item;
     if (!isFinished) add(unique);
     position++;
-    if (position % pace.batchSize() != 0) return;
+    if (position % pace.batchSize(KEYS_PER_REPORT) != 0) return;
     if (isFinished) meter.count("skipping", position, KEYS);
     else showProgress();
   }
@@ -124,7 +127,7 @@ final class Pass implements AutoCloseable {
   }
 
   private void add(Item item) {
-    if (batch.size() == pace.batchSize() || !batch.accepts(item)) flush();
+    if (batch.size() >= pace.batchSize(ring.batchSize().keys()) || !batch.accepts(item)) flush();
     if (item instanceof Item.Entry entry)
       batch.add(entry, opened.computeIfAbsent(entry.key().bucket(), mode::open));
     else batch.add((Item.Rejected) item);
@@ -136,7 +139,15 @@ final class Pass implements AutoCloseable {
     long end = position;
     batch = new Batch();
     pace.await(full.size());
-    work.submit(() -> new Done(full.run(), end));
+    work.submit(
+        () -> new Done(ring.batchSize().timing(full::run), end), batchesInFlight(full.size()));
+  }
+
+  /** More batches would only queue at the disks, but a live source needs threads for its reads. */
+  private int batchesInFlight(int size) {
+    return source instanceof LiveSource
+        ? Integer.MAX_VALUE
+        : Math.max(LARGE_BATCHES_IN_FLIGHT, MIN_KEYS_IN_FLIGHT / size);
   }
 
   private void showProgress() {

@@ -19,6 +19,7 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
 
 /**
@@ -124,14 +125,15 @@ public final class InputFile implements AutoCloseable {
   /**
    * Reads the whole file, and returns a hash of its bytes.
    *
-   * @param onProgress runs after each part
+   * @param onPart receives the text, part by part
    * @throws InvalidFileException if a byte is no text, or the packed data are damaged
    */
-  public HashCode check(Runnable onProgress) {
+  public HashCode check(Consumer<String> onPart) {
     HashingInputStream bytes = new HashingInputStream(Hashing.murmur3_128(), new Pass());
     char[] part = new char[BUFFER_BYTES];
     try (Reader text = text(bytes)) {
-      while (text.read(part) >= 0) onProgress.run();
+      for (int count = text.read(part); count >= 0; count = text.read(part))
+        onPart.accept(new String(part, 0, count));
       return bytes.hash();
     } catch (IOException e) {
       throw unreadable(e);

@@ -101,7 +101,7 @@ public final class ExportReader {
    * Reads only the properties of types, at most as many as a ring can have. It ends at a fault of
    * the file, which the pass over the keys reports.
    */
-  public static List<Item.Properties> typesIn(InputFile file) {
+  public static List<Item.Properties> typesIn(InputFile file, LastProperties last) {
     ExportReader reader = new ExportReader(file);
     List<Item.Properties> types = new ArrayList<>();
     try {
@@ -113,6 +113,7 @@ public final class ExportReader {
         else if (line.get().has(PROPS)
             && !line.get().has(BUCKET)
             && reader.item(line.get()) instanceof Item.Properties type) types.add(type);
+        if (!last.mayFollow(reader.objects.offset())) break;
       }
       return types;
     } catch (InvalidFileException reportedLater) {

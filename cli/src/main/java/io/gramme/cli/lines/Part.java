@@ -3,6 +3,7 @@ package io.gramme.cli.lines;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Excerpt;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -37,13 +38,18 @@ record Part(String name, JsonNode node, TextCode code) {
   /** The fields of an object, each with its name; none if the part is missing. */
   List<Part> fields() {
     require(node.isObject() || node.isMissingNode(), "an object");
-    return node.propertyStream().map(it -> new Part(it.getKey(), it.getValue(), code)).toList();
+    List<Part> fields = new ArrayList<>(node.size());
+    for (Map.Entry<String, JsonNode> it : node.properties())
+      fields.add(new Part(it.getKey(), it.getValue(), code));
+    return fields;
   }
 
   /** The elements of an array; none if the part is missing. */
   List<Part> elements() {
     require(node.isArray() || node.isMissingNode(), "an array");
-    return node.valueStream().map(it -> new Part("an element of " + name, it, code)).toList();
+    List<Part> elements = new ArrayList<>(node.size());
+    for (JsonNode it : node) elements.add(new Part("an element of " + name, it, code));
+    return elements;
   }
 
   String text() {

@@ -35,7 +35,7 @@ final class BucketRound {
   private static final int THREADS = 8;
 
   /** Each part costs two further requests. */
-  private static final int MAX_PART = 8 * RecordBatch.MAX_ITEMS;
+  private static final int MAX_PART = 8 * RecordBatch.SLICE_ITEMS;
 
   /** Some keys that one thread copies. */
   record Part(BucketRound round, List<Key> keys, ExistingKeys existing) {}
@@ -88,7 +88,7 @@ final class BucketRound {
       hasBacklog = !isFeedComplete && page.keys().size() == max;
     } while (!isFeedComplete
         && !page.keys().isEmpty()
-        && budget.room() >= THREADS * RecordBatch.MAX_ITEMS
+        && budget.room() >= THREADS * RecordBatch.SLICE_ITEMS
         && System.nanoTime() - endNanos < 0);
   }
 
@@ -115,8 +115,8 @@ final class BucketRound {
   }
 
   private Stream<Part> parts(Set<Key> keys, ExistingKeys existing) {
-    int batches = keys.size() / (THREADS * RecordBatch.MAX_ITEMS) + 1;
-    return Lists.partition(List.copyOf(keys), Math.min(MAX_PART, batches * RecordBatch.MAX_ITEMS))
+    int batches = keys.size() / (THREADS * RecordBatch.SLICE_ITEMS) + 1;
+    return Lists.partition(List.copyOf(keys), Math.min(MAX_PART, batches * RecordBatch.SLICE_ITEMS))
         .stream()
         .map(some -> new Part(this, some, existing));
   }

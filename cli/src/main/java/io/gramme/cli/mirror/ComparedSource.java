@@ -51,7 +51,7 @@ final class ComparedSource implements LiveSource {
   public Optional<Item> next() {
     while (items.isEmpty() && !buckets.isEmpty()) {
       KeyPage page = records.keys(buckets.element(), continuation, Integer.MAX_VALUE);
-      for (List<Key> keys : Lists.partition(page.keys(), RecordBatch.MAX_ITEMS))
+      for (List<Key> keys : Lists.partition(page.keys(), RecordBatch.SLICE_ITEMS))
         items.addAll(SourceReads.entries(records, keys, () -> {}));
       continuation = page.continuation();
       if (continuation.isEmpty()) buckets.remove();

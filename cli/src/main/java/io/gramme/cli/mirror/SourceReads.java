@@ -23,7 +23,7 @@ final class SourceReads {
   private final List<Key> keys;
   private final Runnable afterReads;
   private final Map<Integer, Siblings> unused = new HashMap<>();
-  private int keysPerRequest = RecordBatch.MAX_ITEMS;
+  private int keysPerRequest = RecordBatch.SLICE_ITEMS;
 
   private SourceReads(RingRecords source, List<Key> keys, Runnable afterReads) {
     this.source = source;
@@ -60,7 +60,7 @@ final class SourceReads {
         bytes += record.maxEncodedBytes();
       }
       // The node reads more records than it returns, so large ones are requested a few at a time.
-      keysPerRequest = Math.min(RecordBatch.MAX_ITEMS, 2 * page.size());
+      keysPerRequest = 2 * page.size();
     }
     afterReads.run();
     unused.putAll(read);

@@ -25,14 +25,14 @@ final class TargetCommands {
 
   private static final int DEFAULT_MAX_LAG = 60;
   private static final Option MAX_LAG =
-      new Option("--max-lag", "SECONDS", "Return 1 above this lag (default: 60).");
+      new Option("--max-lag", "SECONDS", "Exit with 1 above this lag (default: 60).");
 
   private TargetCommands() {}
 
   static Action status() {
     return Action.printing(
             "status",
-            "Shows the lag and the conflicts of the mirror into the ring of --node. Returns 0 if"
+            "Shows the lag and the conflicts of the mirror into the ring of --node. Exits with 0 if"
                 + " its copy is current.",
             "mirror status --node b1:8098 --max-lag 10",
             List.of(),

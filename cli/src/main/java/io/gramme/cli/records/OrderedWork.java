@@ -30,7 +30,13 @@ public final class OrderedWork<T> implements AutoCloseable {
 
   /** Starts a task. It first passes on finished results, and waits while all threads are in use. */
   public void submit(Supplier<T> task) {
-    while (running.size() >= THREADS || !running.isEmpty() && running.peek().isDone()) passOn();
+    submit(task, THREADS);
+  }
+
+  /** The same, with at most this number of tasks at once. */
+  public void submit(Supplier<T> task, int limit) {
+    while (running.size() >= Math.min(limit, THREADS)
+        || !running.isEmpty() && running.peek().isDone()) passOn();
     running.add(threads.submit(task::get));
   }
 

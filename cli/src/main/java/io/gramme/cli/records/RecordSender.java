@@ -1,5 +1,6 @@
 package io.gramme.cli.records;
 
+import com.google.common.collect.Lists;
 import io.gramme.cli.session.NodeClient;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeUnreachableException;
@@ -9,8 +10,10 @@ import io.gramme.documents.Documents;
 import io.gramme.documents.ImportedRecords;
 import io.gramme.service.backup.BatchTerms;
 import io.gramme.service.backup.RecordBatch;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -88,9 +91,31 @@ public final class RecordSender {
     return post(batch, progress(done, total));
   }
 
-  /** The same for records that are no part of a backup. */
+  /**
+   * The same for records that are no part of a backup. A large batch has one attempt. If that
+   * fails, its records follow in small batches, which a slow ring and earlier versions accept.
+   */
   public boolean send(RecordBatch batch) {
-    return post(batch, "");
+    if (batch.items().size() > RecordBatch.SLICE_ITEMS) {
+      NodeResponse response = exchange(batch, "");
+      if (response.isDone()) return stored(response).isPresent();
+    }
+    Queue<List<RecordBatch.Item>> left =
+        new ArrayDeque<>(Lists.partition(batch.items(), RecordBatch.SLICE_ITEMS));
+    // They share their attempts, so that no record arrives after a tombstone for it is reaped.
+    return left.isEmpty()
+        || stored(retries.of(() -> sendUntilFailure(left), RecordSender::isTemporary, it -> it))
+            .isPresent();
+  }
+
+  /** Removes the batches that the node has stored, and returns its last response. */
+  private NodeResponse sendUntilFailure(Queue<List<RecordBatch.Item>> left) {
+    while (true) {
+      NodeResponse response = exchange(new RecordBatch(left.element()), "");
+      if (!response.isDone() || left.size() == 1) return response;
+      stored(response);
+      left.remove();
+    }
   }
 
   /**

@@ -44,6 +44,8 @@ public final class RingRecords {
   /** The names of a request and its bucket are encoded in its target, which has at most 32 KiB. */
   private static final int MAX_NAME_BYTES = 12 << 10;
 
+  private static final int MAX_POSTED_NAME_BYTES = 128 << 10;
+
   /**
    * A part of a list of keys.
    *
@@ -56,6 +58,10 @@ public final class RingRecords {
 
   private final NodeSession session;
   private final RingRetries retries;
+  private final BatchSize batchSize = new BatchSize(System::nanoTime);
+
+  /** False once the node has rejected a large request, as versions up to 0.4.0 do. */
+  private volatile boolean readsMany = true;
 
   /** For a command that sends no other requests that wait. */
   public RingRecords(NodeSession session) {
@@ -143,6 +149,11 @@ public final class RingRecords {
     forEachListed(bucket, last.get(), action);
   }
 
+  /** The size of the batches that a command copies into this ring. */
+  public BatchSize batchSize() {
+    return batchSize;
+  }
+
   /** The ranges of a bucket, for one pass. */
   public RingRanges ranges(Bucket bucket) {
     return new RingRanges(session::exchange, RingProperties.path(Scope.of(bucket)));
@@ -159,9 +170,9 @@ public final class RingRecords {
           bucket,
           after,
           page -> {
-            for (int from = 0; from < page.size(); from += RecordBatch.MAX_ITEMS) {
+            for (int from = 0; from < page.size(); from += RecordBatch.SLICE_ITEMS) {
               List<Key> keys =
-                  page.subList(from, Math.min(page.size(), from + RecordBatch.MAX_ITEMS));
+                  page.subList(from, Math.min(page.size(), from + RecordBatch.SLICE_ITEMS));
               work.submit(() -> new Begun(keys, read(bucket, keys)));
             }
           });
@@ -182,14 +193,26 @@ public final class RingRecords {
   }
 
   /**
-   * Reads the first of some keys: at least one, if there is any.
-   *
-   * @param keys at most {@link RecordBatch#MAX_ITEMS}
+   * Reads the first of some keys: at least one, if there is any. A large request has one attempt,
+   * and a small one follows if it fails.
    */
   public RecordPage read(Bucket bucket, List<Key> keys) {
-    List<Key> first = fitting(keys);
+    if (keys.size() > RecordBatch.SLICE_ITEMS && readsMany) {
+      List<Key> many = fitting(keys, RecordBatch.MAX_ITEMS, MAX_POSTED_NAME_BYTES);
+      ObjectResponse response =
+          exchange(
+              ObjectRequest.of("POST", path(bucket) + "/records")
+                  .with("Content-Type", "application/octet-stream")
+                  .with(RecordPage.request(many)));
+      if (response.isDone()) return pageOf(response.body(), Scope.of(bucket), many);
+      readsMany = response.status() >= HttpStatus.SC_SERVER_ERROR;
+    }
+    List<Key> few = fitting(keys, RecordBatch.SLICE_ITEMS, MAX_NAME_BYTES);
     Scope scope = Scope.of(bucket);
-    byte[] body = get("read", scope, recordsPath(bucket, first)).body();
+    return pageOf(get("read", scope, recordsPath(bucket, few)).body(), scope, few);
+  }
+
+  private RecordPage pageOf(byte[] body, Scope scope, List<Key> first) {
     try {
       RecordPage page = RecordPage.fromBytes(body);
       if (page.records().size() > first.size() || page.records().isEmpty() && !first.isEmpty())
@@ -219,11 +242,11 @@ public final class RingRecords {
     return path(bucket) + "/records?names=" + names;
   }
 
-  private static List<Key> fitting(List<Key> keys) {
+  private static List<Key> fitting(List<Key> keys, int maxKeys, int maxBytes) {
     int count = 0;
-    for (int bytes = 0; count < keys.size(); count++) {
+    for (int bytes = 0; count < Math.min(keys.size(), maxKeys); count++) {
       bytes += keys.get(count).name().size();
-      if (bytes > MAX_NAME_BYTES) break;
+      if (bytes > maxBytes) break;
     }
     return keys.subList(0, count);
   }

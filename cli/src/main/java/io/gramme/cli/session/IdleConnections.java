@@ -5,10 +5,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * The connections between two requests for records. A command sends thousands of these, and a new
- * connection costs a node more than the 64 keys of a request. Thread-safe.
+ * connection costs a node more than 64 keys. Thread-safe.
  */
 final class IdleConnections {
 
@@ -17,6 +18,9 @@ final class IdleConnections {
 
   /** A node or a proxy may close an older connection just when a request leaves. */
   private static final long MAX_IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  private static final Pattern POSTED_NAMES =
+      Pattern.compile("(/types/[^/]+)?/buckets/[^/]+/records");
 
   private record Idle(String address, NodeConnection connection, long sinceNanos) {}
 
@@ -28,6 +32,7 @@ final class IdleConnections {
     int query = path.indexOf('?');
     String resource = query < 0 ? path : path.substring(0, query);
     return resource.equals("/internal/records")
+        || request.method().equals("POST") && POSTED_NAMES.matcher(path).matches()
         || request.method().equals("GET") && path.contains("/records?names=");
   }
 

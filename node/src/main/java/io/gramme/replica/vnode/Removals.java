@@ -34,11 +34,16 @@ final class Removals {
   private final CommandGuard guard;
   private final Responder responder;
 
-  Removals(Store store, Vnode.Dependencies dependencies, CommandGuard guard, Responder responder) {
+  Removals(
+      Store store,
+      Vnode.Dependencies dependencies,
+      PartitionReader reader,
+      CommandGuard guard,
+      Responder responder) {
     this.store = store;
     this.dependencies = dependencies;
     this.node = dependencies.node();
-    this.reader = new PartitionReader(store, node.id());
+    this.reader = reader;
     this.guard = guard;
     this.responder = responder;
   }

@@ -10,6 +10,8 @@ import io.gramme.storage.engine.StorageClosedException;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.StorageFailedException;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,11 +24,26 @@ final class Responder {
   private final ThisNode node;
   private final CommandGuard guard;
   private final VerifiedReplicas verified;
+  private final BiConsumer<Command, Reply> delivery;
 
   Responder(ThisNode node, CommandGuard guard, VerifiedReplicas verified) {
+    this(node, guard, verified, (command, reply) -> command.replyTo().tell(reply));
+  }
+
+  private Responder(
+      ThisNode node,
+      CommandGuard guard,
+      VerifiedReplicas verified,
+      BiConsumer<Command, Reply> delivery) {
     this.node = node;
     this.guard = guard;
     this.verified = verified;
+    this.delivery = delivery;
+  }
+
+  /** A responder that passes its responses on, and does not send them. */
+  Responder into(Consumer<Reply> replies) {
+    return new Responder(node, guard, verified, (command, reply) -> replies.accept(reply));
   }
 
   /** Responds with the result of a read, or with the reason why it failed. */
@@ -36,7 +53,7 @@ final class Responder {
 
   void respond(Command command, Reply reply) {
     if (reply instanceof Refused refused) refuse(command, refused.why());
-    else command.replyTo().tell(reply);
+    else delivery.accept(command, reply);
   }
 
   /**
@@ -75,6 +92,6 @@ final class Responder {
     node.stats().count(Metric.VNODE_REFUSALS);
     if (why == Reason.DEADLINE_PASSED) node.stats().count(Metric.EXPIRED_REQUESTS_DROPPED);
     if (why == Reason.TOO_MANY_SIBLINGS) node.stats().count(Metric.SIBLING_CAP_REFUSALS);
-    command.replyTo().tell(new Refused(command.request(), node.id(), why));
+    delivery.accept(command, new Refused(command.request(), node.id(), why));
   }
 }

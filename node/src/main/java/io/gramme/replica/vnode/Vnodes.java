@@ -4,6 +4,7 @@ import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Partitions;
 import io.gramme.platform.stats.Metric;
 import io.gramme.replica.vnode.protocol.BatchProtocol.CommandBatch;
+import io.gramme.replica.vnode.protocol.BundleProtocol.Bundle;
 import io.gramme.replica.vnode.protocol.QueryProtocol.SearchPartitions;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Input;
@@ -14,6 +15,7 @@ import io.gramme.storage.records.Store;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -52,7 +54,7 @@ public final class Vnodes extends AbstractBehavior<Input> {
   private final IntFunction<Store> stores;
   private final ReplyBatches replies;
   private final Vnode.Dependencies dependencies;
-  private final Map<Integer, ActorRef<Command>> vnodes = new HashMap<>();
+  private final Map<Integer, Consumer<Command>> vnodes = new HashMap<>();
   private final ScanThreads scans = ScanThreads.forThisMachine();
 
   /**
@@ -77,6 +79,7 @@ public final class Vnodes extends AbstractBehavior<Input> {
     return newReceiveBuilder()
         .onMessage(Command.class, this::onCommand)
         .onMessage(CommandBatch.class, this::onCommandBatch)
+        .onMessage(Bundle.class, this::onBundle)
         .onMessage(SearchPartitions.class, this::onSearchPartitions)
         .onSignal(PostStop.class, stopped -> onPostStop())
         .build();
@@ -88,19 +91,27 @@ public final class Vnodes extends AbstractBehavior<Input> {
   }
 
   private Behavior<Input> onCommand(Command command) {
-    int partition = command.partition();
-    if (partition < 0 || partition >= Partitions.MAX_COUNT) {
-      command
-          .replyTo()
-          .tell(new Refused(command.request(), dependencies.node().id(), Reason.NO_SUCH_PARTITION));
-    } else {
-      vnodes.computeIfAbsent(partition, this::open).tell(command);
-    }
+    mailboxOf(command.partition()).accept(command);
     return this;
+  }
+
+  private Consumer<Command> mailboxOf(int partition) {
+    if (partition >= 0 && partition < Partitions.MAX_COUNT)
+      return vnodes.computeIfAbsent(partition, it -> open(it)::tell);
+    return command ->
+        command
+            .replyTo()
+            .tell(
+                new Refused(command.request(), dependencies.node().id(), Reason.NO_SUCH_PARTITION));
   }
 
   private Behavior<Input> onCommandBatch(CommandBatch batch) {
     for (Command command : batch.commands()) onCommand(replies.collecting(command));
+    return this;
+  }
+
+  private Behavior<Input> onBundle(Bundle bundle) {
+    RunningBundle.begin(bundle, this::mailboxOf);
     return this;
   }
 

@@ -1,7 +1,9 @@
 package io.gramme.service.backup;
 
 import io.gramme.core.model.NodeId;
+import io.gramme.replica.vnode.protocol.BundleProtocol.BundleAnswered;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
+import io.gramme.request.coordination.running.Bundles;
 import io.gramme.request.coordination.running.CoordinationProtocol;
 import io.gramme.request.coordination.running.Coordinator;
 import io.gramme.request.coordination.running.RequestEvent;
@@ -13,7 +15,7 @@ import java.util.Set;
 
 /**
  * Sends the records of one batch to their reachable replicas, and waits for all primaries among
- * these. The merges begin together, so they share frames and the writes of each engine.
+ * these. Each node receives its merges in a bundle.
  */
 final class ImportCoordinator implements Coordinator {
 
@@ -39,24 +41,27 @@ final class ImportCoordinator implements Coordinator {
   @Override
   public void begin() {
     Set<NodeId> reachable = request.reach().reachable();
+    Bundles bundles = request.bundles();
     for (int place = 0; place < records.size(); place++) {
       PendingRecord record = records.get(place);
       var merge =
           record.merge(request.numberOf(place), request.deadlineMillis(), request.replies());
       for (NodeId learner : record.replicas().learners())
-        if (reachable.contains(learner)) request.send(learner, merge);
+        if (reachable.contains(learner)) bundles.add(learner, merge);
       for (NodeId primary : record.replicas().primaries()) {
         awaited++;
-        if (reachable.contains(primary)) request.send(primary, merge);
+        if (reachable.contains(primary)) bundles.add(primary, merge);
         else count(record, primary, Merged.FAILED);
       }
     }
+    bundles.send();
     host.startTimer(TIMER, new RequestEvent.DeadlinePassed(), request.timeout());
   }
 
   @Override
-  public void onReplied(VnodeProtocol.Reply reply) {
-    count(records.get(RequestScope.phaseOf(reply.request())), reply.from(), Merged.of(reply));
+  public void onReplied(VnodeProtocol.Reply response) {
+    for (VnodeProtocol.Reply reply : BundleAnswered.unpack(response))
+      count(records.get(RequestScope.phaseOf(reply.request())), reply.from(), Merged.of(reply));
   }
 
   @Override

@@ -98,6 +98,12 @@ final class PendingRecord {
     return true;
   }
 
+  /** Whether a primary has not confirmed the record. */
+  boolean isIncomplete() {
+    for (Merged slot : slots) if (slot != Merged.STORED) return true;
+    return false;
+  }
+
   /** During a transfer, both the old and the new replicas need a quorum. */
   boolean hasQuorum() {
     var need = new Tally.Need(Requirement.W, Quorum.QUORUM.among(replicas.replicas()));

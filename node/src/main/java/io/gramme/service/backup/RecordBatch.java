@@ -22,7 +22,13 @@ import java.util.List;
 public record RecordBatch(List<Item> items, List<Long> revisions) {
 
   /** Maximum number of records in a batch. */
-  public static final int MAX_ITEMS = 64;
+  public static final int MAX_ITEMS = 1_024;
+
+  /**
+   * The records for one slice of admission control. It is the maximum for conditional batches, and
+   * up to version 0.4.0 for all.
+   */
+  public static final int SLICE_ITEMS = 64;
 
   /**
    * The size of a batch that a node accepts, however small its largest value is. With the default
@@ -76,9 +82,10 @@ public record RecordBatch(List<Item> items, List<Long> revisions) {
 
   public RecordBatch {
     items = List.copyOf(items);
-    if (items.size() > MAX_ITEMS)
+    int max = revisions.isEmpty() ? MAX_ITEMS : SLICE_ITEMS;
+    if (items.size() > max)
       throw new IllegalArgumentException(
-          "a batch has at most " + MAX_ITEMS + " records, not " + items.size());
+          "a batch has at most " + max + " records, not " + items.size());
     revisions = List.copyOf(revisions);
     if (!revisions.isEmpty()) requireConditional(items, revisions);
   }

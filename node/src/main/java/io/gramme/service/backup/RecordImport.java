@@ -138,12 +138,22 @@ public record RecordImport(
         .handle((answer, failure) -> failure == null && answer instanceof Admission.Granted);
   }
 
+  /**
+   * A batch waits for its first slice, and the next batches for its others. Otherwise a large one
+   * would never begin within its timeout at a low rate.
+   */
+  private void chargeFurtherSlices(int records) {
+    for (int paid = RecordBatch.SLICE_ITEMS; paid < records; paid += RecordBatch.SLICE_ITEMS)
+      admission.tell(new Admission.Ask(WorkKind.TRANSFER, system.ignoreRef()));
+  }
+
   private static CompletionStage<AdminResult> noAnswer(String who) {
     return CompletableFuture.completedStage(new AdminResult.NoAnswer(who));
   }
 
   /** The request counts no bytes, because the port has reserved those of the batch. */
   private CompletionStage<AdminResult> all(List<PendingRecord> records, Duration timeout) {
+    chargeFurtherSlices(records.size());
     CompletableFuture<AdminResult> result = new CompletableFuture<>();
     Runnable onEnded = () -> result.complete(result(records));
     coordinators.tell(
@@ -157,10 +167,12 @@ public record RecordImport(
   }
 
   private AdminResult result(List<PendingRecord> records) {
+    List<PendingRecord> incomplete = records.stream().filter(PendingRecord::isIncomplete).toList();
     List<RequireRepair> repairs =
-        records.stream().flatMap(PendingRecord::repairs).distinct().toList();
+        incomplete.stream().flatMap(PendingRecord::repairs).distinct().toList();
     repairs.forEach(hints::tell);
-    Optional<PendingRecord> failed = records.stream().filter(each -> !each.hasQuorum()).findFirst();
+    Optional<PendingRecord> failed =
+        incomplete.stream().filter(each -> !each.hasQuorum()).findFirst();
     if (failed.isPresent()) return failed.get().failure();
     counter.accept(records.size());
     return imported(

@@ -2,14 +2,17 @@ package io.gramme.service.bulk;
 
 import io.gramme.cluster.liveness.Lateness.Work;
 import io.gramme.core.model.NodeId;
+import io.gramme.replica.vnode.protocol.BundleProtocol.BundleAnswered;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Get;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
+import io.gramme.request.coordination.running.Bundles;
 import io.gramme.request.coordination.running.CoordinationProtocol;
 import io.gramme.request.coordination.running.Coordinator;
 import io.gramme.request.coordination.running.RequestEvent;
 import io.gramme.request.coordination.running.RequestHost;
 import io.gramme.request.coordination.running.RequestScope;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 
@@ -39,8 +42,11 @@ final class BulkCoordinator implements Coordinator {
   }
 
   @Override
-  public void onReplied(Reply reply) {
-    send(round.onReply(RequestScope.phaseOf(reply.request()), reply));
+  public void onReplied(Reply response) {
+    List<BulkRound.Ask> asks = new ArrayList<>();
+    for (Reply reply : BundleAnswered.unpack(response))
+      asks.addAll(round.onReply(RequestScope.phaseOf(reply.request()), reply));
+    send(asks);
   }
 
   /** A read is never forwarded. */
@@ -81,10 +87,14 @@ final class BulkCoordinator implements Coordinator {
     request.end();
   }
 
+  /** The time of a bundle depends on its size, so it says nothing about the lateness of a node. */
   private void send(List<BulkRound.Ask> asks) {
+    Bundles bundles = request.bundles();
     for (BulkRound.Ask ask : asks) {
       Command command = commands.apply(ask.part());
-      request.sendTimed(ask.node(), command instanceof Get ? Work.READ : Work.SCAN, command);
+      if (command instanceof Get) bundles.add(ask.node(), command);
+      else request.sendTimed(ask.node(), Work.SCAN, command);
     }
+    bundles.send();
   }
 }

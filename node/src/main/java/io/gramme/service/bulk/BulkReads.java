@@ -12,6 +12,7 @@ import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
+import io.gramme.replica.vnode.protocol.BundleProtocol;
 import io.gramme.replica.vnode.protocol.RangeProtocol;
 import io.gramme.replica.vnode.protocol.RangeProtocol.RangeRead;
 import io.gramme.replica.vnode.protocol.RangeProtocol.ReadRange;
@@ -99,18 +100,22 @@ public final class BulkReads {
    */
   public Coordinators.Run ofKeys(List<Key> keys, Consumer<Map<Key, Siblings>> callback) {
     int[] partitions = keys.stream().mapToInt(node.ring()::partitionOf).toArray();
+    Map<Integer, ReplicaSet> byPartition = new HashMap<>();
     List<ReplicaSet> replicas = new ArrayList<>();
-    for (int partition : partitions) replicas.add(replicasOf(partition));
+    for (int partition : partitions)
+      replicas.add(byPartition.computeIfAbsent(partition, this::replicasOf));
+    int recordBytes =
+        Math.min(RangeProtocol.MAX_RECORD_BYTES, BundleProtocol.MAX_BYTES / keys.size());
     return request(
         replicas,
-        RangeProtocol.MAX_RECORD_BYTES,
+        recordBytes,
         (request, part) ->
             new Get(
                 request.numberOf(part),
                 partitions[part],
                 replicas.get(part).stamp(),
                 keys.get(part),
-                RangeProtocol.MAX_RECORD_BYTES,
+                recordBytes,
                 request.deadlineMillis(),
                 request.replies()),
         responses -> callback.accept(agreed(keys, responses)));

@@ -32,6 +32,12 @@ public interface BulkRecords {
   record Deleted(int keys, Range rest, boolean isCertain) {}
 
   /**
+   * The keys that one request should have now. A command writes as many as it has read, and a
+   * member with an earlier version receives a message for each.
+   */
+  int maxKeys();
+
+  /**
    * The versions of those keys on which a quorum agrees, as a read of each would return them.
    *
    * @param keys at least one, all of one bucket

@@ -51,6 +51,14 @@ public final class CoordinatedBulk implements BulkRecords {
   }
 
   @Override
+  public int maxKeys() {
+    return view.peers().byId().values().stream()
+            .allMatch(it -> !it.isReachable() || it.supports(Feature.RANGES))
+        ? RecordBatch.MAX_ITEMS
+        : RecordBatch.SLICE_ITEMS;
+  }
+
+  @Override
   public CompletionStage<Map<Key, Siblings>> read(List<Key> keys) {
     CompletableFuture<Map<Key, Siblings>> result = new CompletableFuture<>();
     reads(keys.get(0).bucket(), peer -> true)

@@ -39,7 +39,7 @@ public final class RangeDeletion {
   /** The tombstones of the next entries; none at the end of the range. */
   public RecordBatch nextBatch() {
     List<RecordBatch.Item> items = new ArrayList<>();
-    while (next < range.entries().size() && items.size() < RecordBatch.MAX_ITEMS) {
+    while (next < range.entries().size() && items.size() < RecordBatch.SLICE_ITEMS) {
       RangeEntry entry = range.entries().get(next++);
       Siblings read = entry.isOmitted() ? Siblings.NONE : entry.siblings();
       if (read.isEmpty() || read.dataType().isPresent()) left.add(RangeEntry.omitted(entry.name()));

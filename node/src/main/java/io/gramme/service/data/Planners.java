@@ -23,9 +23,11 @@ record Planners(NodeView view) {
 
   /** The convergent data type of the bucket; empty for ordinary values. */
   Optional<DataType> dataType(Key key) {
-    return view.catalog()
-        .flatMap(catalog -> catalog.of(key.bucket()))
-        .flatMap(BucketProperties::dataType);
+    return properties(key).flatMap(BucketProperties::dataType);
+  }
+
+  private Optional<BucketProperties> properties(Key key) {
+    return view.catalog().flatMap(catalog -> catalog.of(key.bucket()));
   }
 
   boolean isConsistent(Key key) {
@@ -36,11 +38,7 @@ record Planners(NodeView view) {
   Optional<RequestPlanner> of(Key key) {
     return view.ring()
         .filter(ring -> view.membershipStatus().mayServe())
-        .flatMap(
-            ring ->
-                view.catalog()
-                    .flatMap(catalog -> catalog.of(key.bucket()))
-                    .map(properties -> new RequestPlanner(ring, properties)));
+        .flatMap(ring -> properties(key).map(properties -> new RequestPlanner(ring, properties)));
   }
 
   boolean mayHaveNewReplicas(Key key, long nowMillis) {

@@ -35,6 +35,7 @@ class UnmarkedMessagesTest {
       Admission: Ask ChangeBounds Observe
       AntiEntropy: BucketsChanged Compare PeersChanged RingChanged
       BucketKeeper: Change Create Reset
+      BundleProtocol: PerformPart
       CatalogKeeper: PeersChanged RingCreated RingKnown RingMissing
       Coordinators: ChangeLimits PeersChanged Read Run Stop Write
       FeedCoordinator: CreatePage FindLogEnds

@@ -47,6 +47,8 @@ import io.gramme.replica.hints.HintProtocol;
 import io.gramme.replica.hints.HintSerializer;
 import io.gramme.replica.vnode.protocol.BatchProtocol.CommandBatch;
 import io.gramme.replica.vnode.protocol.BatchProtocol.ReplyBatch;
+import io.gramme.replica.vnode.protocol.BundleProtocol.Bundle;
+import io.gramme.replica.vnode.protocol.BundleProtocol.BundleAnswered;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.EntriesScrubbed;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.Expired;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.IndexesBuilt;
@@ -385,6 +387,8 @@ class WireProtocolTest {
   private static List<WireMessage> batches() {
     ActorRef<VnodeProtocol.Reply> ignore = KIT.system().ignoreRef();
     return List.of(
+        new Bundle(List.of(new Get(1, 63, CART, 2, ignore))),
+        new BundleAnswered(1, ANN, List.of(new Stored(4, ANN))),
         new CommandBatch(
             List.of(
                 new Get(1, 63, CART, 2, ignore),

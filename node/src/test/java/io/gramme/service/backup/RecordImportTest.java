@@ -3,6 +3,7 @@ package io.gramme.service.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.collect.Iterables;
 import com.typesafe.config.ConfigFactory;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketKeeper;
@@ -37,6 +38,8 @@ import io.gramme.platform.stats.NodeStats;
 import io.gramme.replica.hints.HintProtocol;
 import io.gramme.replica.vnode.RecordRules;
 import io.gramme.replica.vnode.TestNodes;
+import io.gramme.replica.vnode.protocol.BundleProtocol;
+import io.gramme.replica.vnode.protocol.BundleProtocol.Bundle;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Merge;
 import io.gramme.request.coordination.Refusal;
@@ -47,11 +50,14 @@ import io.gramme.service.TestViews;
 import io.gramme.service.data.GossipedBuckets;
 import io.gramme.service.data.MarkedFeature;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -76,7 +82,7 @@ class RecordImportTest {
   private static ActorTestKit kit;
 
   private final NodeView view = TestViews.create();
-  private final TestProbe<VnodeProtocol.Command> vnodes = kit.createTestProbe();
+  private final TestProbe<VnodeProtocol.Input> vnodes = kit.createTestProbe();
   private final TestProbe<HintProtocol.Command> hints = kit.createTestProbe();
   private final TestProbe<Admission.Command> admission = kit.createTestProbe();
   private final TestProbe<BucketKeeper.Command> keeper = kit.createTestProbe();
@@ -106,12 +112,52 @@ class RecordImportTest {
     ringOf(ANN);
     CompletableFuture<AdminResult> taken = take(CART);
     grant();
-    Merge merge = vnodes.expectMessageClass(Merge.class);
+    Merge merge = onlyMerge();
     assertThat(merge.key()).isEqualTo(CART);
     assertThat(merge.siblings()).isEqualTo(APPLES);
     assertThat(taken).isNotDone();
     merge.replyTo().tell(new VnodeProtocol.Stored(merge.request(), ANN));
     assertThat(taken.join()).isInstanceOf(AdminResult.Done.class);
+  }
+
+  @Test
+  void sendsALargeBatchInOneMessageAndPaysForItsKeys() {
+    ringOf(ANN);
+    int keys = 2 * RecordBatch.SLICE_ITEMS + 1;
+    CompletableFuture<AdminResult> taken =
+        take(IntStream.range(0, keys).mapToObj(i -> Key.of("shop", "k" + i)).toArray(Key[]::new));
+    grant();
+    Bundle bundle = vnodes.expectMessageClass(Bundle.class);
+    bundle.answer(
+        ANN,
+        bundle.commands().stream()
+            .<VnodeProtocol.Reply>map(it -> new VnodeProtocol.Stored(it.request(), ANN))
+            .toList());
+    assertThat(taken.join()).isInstanceOf(AdminResult.Done.class);
+    assertThat(counted).hasValue(keys);
+    admission.receiveSeveralMessages(2);
+    admission.expectNoMessage(Duration.ZERO);
+  }
+
+  @Test
+  void sendsLargeRecordsAloneAndLimitsTheSizeOfABundle() {
+    ringOf(ANN);
+    List<RecordBatch.Item> items = new ArrayList<>(List.of(itemOf(20_000)));
+    items.addAll(Collections.nCopies(150, itemOf(10_000)));
+    take(new RecordBatch(items));
+    grant();
+    vnodes.expectMessageClass(Merge.class);
+    int first = vnodes.expectMessageClass(Bundle.class).commands().size();
+    assertThat(first).isLessThan(BundleProtocol.MAX_BYTES / 10_000);
+    assertThat(vnodes.expectMessageClass(Bundle.class).commands()).hasSize(150 - first);
+  }
+
+  private static RecordBatch.Item itemOf(int bytes) {
+    Value value = Value.text("x".repeat(bytes));
+    return new RecordBatch.Item(
+        CART,
+        Siblings.of(
+            new Version(new Dot(9, 4), HybridTime.ofMillis(6), VersionVector.EMPTY, value)));
   }
 
   @Test
@@ -121,7 +167,7 @@ class RecordImportTest {
         new RecordBatch(List.of(new RecordBatch.Item(CART, APPLES))),
         new BatchTerms(Long.MAX_VALUE, true));
     grant();
-    assertThat(vnodes.expectMessageClass(Merge.class).durability()).isEqualTo(Durability.SYNC);
+    assertThat(onlyMerge().durability()).isEqualTo(Durability.SYNC);
   }
 
   @Test
@@ -129,9 +175,8 @@ class RecordImportTest {
     ringOf(ANN);
     CompletableFuture<AdminResult> taken = take(CART, Key.of("shop", "list"));
     grant();
-    Merge first = vnodes.expectMessageClass(Merge.class);
-    Merge second = vnodes.expectMessageClass(Merge.class);
-    for (Merge each : List.of(first, first, second))
+    List<VnodeProtocol.Command> both = vnodes.expectMessageClass(Bundle.class).commands();
+    for (VnodeProtocol.Command each : List.of(both.get(0), both.get(0), both.get(1)))
       each.replyTo().tell(new VnodeProtocol.Stored(each.request(), ANN));
     assertThat(taken.join()).isInstanceOf(AdminResult.Done.class);
     assertThat(counted).hasValue(2);
@@ -142,7 +187,7 @@ class RecordImportTest {
     ringOf(ANN);
     CompletableFuture<AdminResult> taken = take(CART);
     grant();
-    Merge merge = vnodes.expectMessageClass(Merge.class);
+    Merge merge = onlyMerge();
     await()
         .until(
             () -> {
@@ -159,7 +204,7 @@ class RecordImportTest {
     ringOf(ANN);
     take(CART);
     grant();
-    vnodes.expectMessageClass(Merge.class);
+    onlyMerge();
     CompletableFuture<AdminResult> taken = take(CART);
     grant();
     assertThat(taken.join()).isEqualTo(new AdminResult.NoAnswer("this node, which is overloaded,"));
@@ -208,7 +253,7 @@ class RecordImportTest {
     ringOf(ANN, new NodeId("bob"), new NodeId("cat"));
     CompletableFuture<AdminResult> taken = take(CART);
     grant();
-    Merge merge = vnodes.expectMessageClass(Merge.class);
+    Merge merge = onlyMerge();
     merge.replyTo().tell(new VnodeProtocol.Stored(merge.request(), ANN));
     assertThat(taken.join())
         .isInstanceOfSatisfying(
@@ -221,7 +266,7 @@ class RecordImportTest {
     ringOf(ANN, new NodeId("bob"));
     take(CART);
     grant();
-    Merge merge = vnodes.expectMessageClass(Merge.class);
+    Merge merge = onlyMerge();
     merge.replyTo().tell(new VnodeProtocol.Stored(merge.request(), ANN));
     hints.expectMessage(new HintProtocol.RequireRepair(new NodeId("bob"), merge.partition()));
   }
@@ -231,7 +276,7 @@ class RecordImportTest {
     ringOf(ANN);
     CompletableFuture<AdminResult> taken = take(CART);
     grant();
-    Merge merge = vnodes.expectMessageClass(Merge.class);
+    Merge merge = onlyMerge();
     merge
         .replyTo()
         .tell(new VnodeProtocol.Refused(merge.request(), ANN, VnodeProtocol.Reason.DISK_FULL));
@@ -249,8 +294,7 @@ class RecordImportTest {
             new Dot(3, 1), HybridTime.ofMillis(7), VersionVector.EMPTY, Value.text("pears"));
     take(new RecordBatch(List.of(new RecordBatch.Item(CART, APPLES.merge(Siblings.of(pears))))));
     grant();
-    assertThat(vnodes.expectMessageClass(Merge.class).policy().reconciliation())
-        .isEqualTo(Reconciliation.KEEP_SIBLINGS);
+    assertThat(onlyMerge().policy().reconciliation()).isEqualTo(Reconciliation.KEEP_SIBLINGS);
   }
 
   @Test
@@ -258,7 +302,7 @@ class RecordImportTest {
     ringOf(ANN);
     CompletableFuture<AdminResult> taken = take(CART);
     grant();
-    Merge merge = vnodes.expectMessageClass(Merge.class);
+    Merge merge = onlyMerge();
     merge
         .replyTo()
         .tell(new VnodeProtocol.Refused(merge.request(), ANN, VnodeProtocol.Reason.values()[0]));
@@ -305,8 +349,7 @@ class RecordImportTest {
 
     take(new RecordBatch(List.of(new RecordBatch.Item(NAME, proposal))));
     grant();
-    assertThat(vnodes.expectMessageClass(Merge.class).policy().reconciliation())
-        .isEqualTo(Reconciliation.HIGHEST_BALLOT);
+    assertThat(onlyMerge().policy().reconciliation()).isEqualTo(Reconciliation.HIGHEST_BALLOT);
   }
 
   @Test
@@ -325,7 +368,7 @@ class RecordImportTest {
         Coordinators.create(
             new Coordinators.Dependencies(
                 TestNodes.of(ANN, () -> 1_000, 0, new NodeStats(0)),
-                vnodes.ref(),
+                vnodes.ref().narrow(),
                 hints.ref(),
                 new RecordRules(20, 5, 1_000),
                 new NodeSettings.Requests(1, 9_000, 9_000, minute, 1_000, minute, minute, minute),
@@ -349,6 +392,10 @@ class RecordImportTest {
     view.publishMembershipStatus(new MembershipStatus(MembershipStatus.Kind.MEMBER, ""));
     view.publishCatalog(BucketCatalog.EMPTY);
     view.publishSelf(new ProbeAnswer(ANN, 1, "", "", 0));
+  }
+
+  private Merge onlyMerge() {
+    return (Merge) Iterables.getOnlyElement(vnodes.expectMessageClass(Bundle.class).commands());
   }
 
   private void grant() {

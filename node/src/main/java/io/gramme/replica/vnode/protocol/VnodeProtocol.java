@@ -33,7 +33,10 @@ public interface VnodeProtocol {
 
   /** What the vnodes of a node receive. */
   sealed interface Input
-      permits Command, BatchProtocol.CommandBatch, QueryProtocol.SearchPartitions {}
+      permits Command,
+          BatchProtocol.CommandBatch,
+          BundleProtocol.Bundle,
+          QueryProtocol.SearchPartitions {}
 
   /** A request to one partition of the node that receives it. */
   sealed interface Command extends Input
@@ -41,6 +44,7 @@ public interface VnodeProtocol {
           CreateVersion,
           Merge,
           ListNames,
+          BundleProtocol.PerformPart,
           QueryProtocol.FindKeys,
           RangeProtocol.ReadRange,
           TreeProtocol.GetRoots,
@@ -306,6 +310,7 @@ public interface VnodeProtocol {
           Stored,
           Refused,
           NamesListed,
+          BundleProtocol.BundleAnswered,
           QueryProtocol.TermsFound,
           QueryProtocol.TermsOfNode,
           RangeProtocol.RangeRead,

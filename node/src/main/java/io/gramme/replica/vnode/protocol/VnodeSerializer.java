@@ -11,13 +11,15 @@ import io.gramme.platform.wire.RefSerializer;
 import io.gramme.platform.wire.WireMessage;
 import io.gramme.replica.vnode.protocol.BatchProtocol.CommandBatch;
 import io.gramme.replica.vnode.protocol.BatchProtocol.ReplyBatch;
+import io.gramme.replica.vnode.protocol.BundleProtocol.Bundle;
+import io.gramme.replica.vnode.protocol.BundleProtocol.BundleAnswered;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.ExtendedActorSystem;
 
-/** The binary formats of {@link VnodeProtocol}: commands, responses, and batches of either. */
+/** The binary formats of {@link VnodeProtocol}: commands, responses, batches and bundles. */
 public final class VnodeSerializer extends BinarySerializer {
 
   private static final int IDENTIFIER = 730_001;
@@ -58,7 +60,25 @@ public final class VnodeSerializer extends BinarySerializer {
             "q",
             ReplyBatch.class,
             (it, out) -> out.writeList(it.replies(), each -> writeOne(each, replies, out)),
-            in -> new ReplyBatch(in.readList(each -> (Reply) readOne(replies, each)))));
+            in -> new ReplyBatch(in.readList(each -> (Reply) readOne(replies, each)))),
+        format(
+            "Y",
+            Bundle.class,
+            (it, out) ->
+                out.writeList(it.commands(), each -> writeOne((WireMessage) each, commands, out)),
+            in -> new Bundle(in.readList(each -> (Command) readOne(commands, each)))),
+        format(
+            "y",
+            BundleAnswered.class,
+            (it, out) ->
+                out.writeLong(it.request())
+                    .writeNode(it.from())
+                    .writeList(it.replies(), each -> writeOne(each, replies, out)),
+            in ->
+                new BundleAnswered(
+                    in.readLong(),
+                    in.readNode(),
+                    in.readList(each -> (Reply) readOne(replies, each)))));
   }
 
   /** Each message of a batch has a length, because some end with an optional field. */

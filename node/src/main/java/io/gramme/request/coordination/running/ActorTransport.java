@@ -3,6 +3,7 @@ package io.gramme.request.coordination.running;
 import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.hints.HintProtocol;
+import io.gramme.replica.vnode.protocol.BundleProtocol.Bundle;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.request.coordination.running.CoordinationProtocol.ForwardedWrite;
 import io.gramme.request.coordination.running.CoordinationProtocol.WriteAnswered;
@@ -15,12 +16,14 @@ import org.apache.pekko.actor.typed.ActorRef;
  * The transport by refs. A message to a node whose address is unknown is lost.
  *
  * @param vnodes sends to the vnodes of each node with a known address, including this one
+ * @param bundles the same actors, as the recipients of bundles
  * @param hints hint buffers of each node with a known address, including this one
  * @param coordinators coordinators of the other nodes
  * @param withoutIdentities nodes of an earlier version, which cannot read the identity of a write
  */
 record ActorTransport(
     Map<NodeId, Consumer<VnodeProtocol.Command>> vnodes,
+    Map<NodeId, ActorRef<Bundle>> bundles,
     Map<NodeId, ActorRef<HintProtocol.Command>> hints,
     Map<NodeId, ActorRef<ForwardedWrite>> coordinators,
     Set<NodeId> withoutIdentities,
@@ -32,6 +35,7 @@ record ActorTransport(
 
   ActorTransport {
     vnodes = Map.copyOf(vnodes);
+    bundles = Map.copyOf(bundles);
     hints = Map.copyOf(hints);
     coordinators = Map.copyOf(coordinators);
     withoutIdentities = Set.copyOf(withoutIdentities);
@@ -41,6 +45,11 @@ record ActorTransport(
   public void sendToVnode(NodeId node, VnodeProtocol.Command command) {
     Consumer<VnodeProtocol.Command> sender = vnodes.get(node);
     if (sender != null) sender.accept(command);
+  }
+
+  @Override
+  public void sendBundle(NodeId node, Bundle bundle) {
+    send(bundles.get(node), bundle);
   }
 
   @Override

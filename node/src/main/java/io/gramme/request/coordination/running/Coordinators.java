@@ -13,6 +13,7 @@ import io.gramme.replica.vnode.RecordRules;
 import io.gramme.replica.vnode.ThisNode;
 import io.gramme.replica.vnode.Vnodes;
 import io.gramme.replica.vnode.protocol.BatchProtocol;
+import io.gramme.replica.vnode.protocol.BundleProtocol.Bundle;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.request.coordination.Reach;
 import io.gramme.request.coordination.ReadOutcome;
@@ -353,9 +354,14 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
   private Transport transport() {
     ActorSystem<?> system = getContext().getSystem();
     Map<NodeId, Consumer<VnodeProtocol.Command>> vnodes = new HashMap<>();
+    Map<NodeId, ActorRef<Bundle>> bundles = new HashMap<>();
     NodeRefs.of(Vnodes.PATH, system, node.id(), dependencies.vnodes())
         .all(peers)
-        .forEach((id, ref) -> vnodes.put(id, senderTo(id, ref)));
+        .forEach(
+            (id, ref) -> {
+              vnodes.put(id, senderTo(id, ref));
+              bundles.put(id, ref.unsafeUpcast());
+            });
     Set<NodeId> withoutIdentities = new HashSet<>();
     boolean hasEarlierVersion = false;
     for (Peers.Peer peer : peers.byId().values()) {
@@ -365,6 +371,7 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
     }
     return new ActorTransport(
         vnodes,
+        bundles,
         NodeRefs.of(HintBuffers.PATH, system, node.id(), dependencies.hints()).all(peers),
         NodeRefs.<CoordinationProtocol.ForwardedWrite>ofPeers(PATH, system).all(peers),
         withoutIdentities,

@@ -103,6 +103,11 @@ public final class RequestScope {
     router.get().transport().sendToVnode(node, command);
   }
 
+  /** A way to send many commands at once. */
+  public Bundles bundles() {
+    return new Bundles(router.get());
+  }
+
   /** Sends a command whose response time shows whether the node is late. */
   public void sendTimed(NodeId node, Work work, VnodeProtocol.Command command) {
     router.get().sendTimed(node, work, command);

@@ -2,6 +2,7 @@ package io.gramme.request.coordination.running;
 
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.hints.HintProtocol;
+import io.gramme.replica.vnode.protocol.BundleProtocol.Bundle;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -12,6 +13,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 public interface Transport {
 
   void sendToVnode(NodeId node, VnodeProtocol.Command command);
+
+  /** Not while {@link #hasEarlierVersion}. */
+  void sendBundle(NodeId node, Bundle bundle);
 
   void sendToHints(NodeId node, HintProtocol.Command command);
 

@@ -353,6 +353,7 @@ class ExplanationTest {
         reach,
         new ActorTransport(
             Map.of(ANN, vnodes.ref()::tell, BOB, vnodes.ref()::tell, CAT, vnodes.ref()::tell),
+            Map.of(),
             Map.of(ANN, hints.ref(), DAN, hints.ref()),
             Map.of(BOB, others.ref()),
             Set.of(),
