@@ -2,14 +2,20 @@ package io.gramme.multijvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The upgrade from the latest release, and the downgrade. Queries, declared indexes, watches,
- * change feeds, renewals and Redis commands work while both versions share a ring.
+ * change feeds, renewals, bulk work and Redis commands work while both versions share a ring.
  */
 @Tag("upgrade")
 @Tag("long-form")
@@ -20,6 +26,8 @@ class UpgradeTest extends UpgradeAndReturn {
   @RegisterExtension
   static final Jvms JVMS =
       ring("upgrade", CERTIFICATES).withRedisPort().running(ReleasedVersion::classes);
+
+  @TempDir private Path folder;
 
   UpgradeTest() {
     super(JVMS, CERTIFICATES, ReleasedVersion.classes());
@@ -34,6 +42,8 @@ class UpgradeTest extends UpgradeAndReturn {
     RedisKeys.createType(first.client());
     RedisKeys.assertCountedBeside(redisOfFirst(), second.client(), 10);
     assertThat(rangeStatusAt(first)).as("released replicas read no ranges").isEqualTo(409);
+    assertBulkWorkAt(first);
+    assertBulkWorkAt(second);
     RedisKeys.assertCountedByAll(JVMS.all());
   }
 
@@ -47,6 +57,25 @@ class UpgradeTest extends UpgradeAndReturn {
             () ->
                 !ringIdAt(first).isEmpty()
                     && JVMS.all().stream().map(UpgradeTest::ringIdAt).distinct().count() == 1);
+  }
+
+  /** The rows suffice for large batches, which a released node neither accepts nor receives. */
+  private void assertBulkWorkAt(NodeProcess node) {
+    String bucket = "imported-at-" + node.id();
+    Path rows = folder.resolve("rows.jsonl");
+    try {
+      Files.write(rows, IntStream.range(0, 800).mapToObj("{\"id\":%d}"::formatted).toList());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    Operator operator = new Operator(node);
+    String state = "--state=" + folder.resolve(bucket);
+    assertThat(operator.run("import", rows.toString(), "--bucket", bucket, "--key=id", state))
+        .contains("800 copied");
+    Path export = folder.resolve(bucket + ".jsonl");
+    operator.run("export", bucket, "-o", export.toString());
+    assertThat(export).content().contains("\"keys\":800");
+    assertThat(operator.run("empty", bucket, "--yes")).startsWith("Deleted 800 keys");
   }
 
   private static int rangeStatusAt(NodeProcess node) {

@@ -40,6 +40,15 @@ record DevCluster(Path script, Path state, Path log) {
     return start(words);
   }
 
+  /** Runs {@code scripts/gramme} once, at the address of a node. */
+  boolean commandSucceeds(String address, String command, Object... arguments)
+      throws InterruptedException {
+    String program = script.resolveSibling("gramme").toString();
+    List<String> words = new ArrayList<>(List.of(program, command, "--node", address));
+    for (Object argument : arguments) words.add(argument.toString());
+    return succeeds(start(words));
+  }
+
   /** Pauses nodes. Two calls of the script would take longer than a short pause. */
   void pause(List<Integer> nodes, int millis) throws InterruptedException {
     String seconds = Double.toString(millis / 1000.0);

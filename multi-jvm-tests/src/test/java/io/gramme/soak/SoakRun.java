@@ -102,11 +102,16 @@ record SoakRun(
     Faults faults = new Faults(cluster, nodes, history);
     long beginSeconds = seconds();
     List<Key> keys;
-    workload.start(nodes, round.running(), history, options.rate());
-    try {
-      for (Step step : round.steps()) faults.perform(step, round.members());
-    } finally {
-      keys = workload.stop();
+    BulkWorkload bulk = new BulkWorkload(cluster, nodes, round.members(), number);
+    try (bulk) {
+      bulk.start();
+      workload.start(nodes, round.running(), history, options.rate());
+      try {
+        for (Step step : round.steps()) faults.perform(step, round.members());
+      } finally {
+        keys = workload.stop();
+      }
+      bulk.await();
     }
     long stopSeconds = seconds();
     new Healing(nodes, round.members()).await();
@@ -115,6 +120,7 @@ record SoakRun(
     Auditor auditor = new Auditor(nodes, round.members(), history, false);
     audited.putAll(auditor.audit(keys, round.members().size()));
     auditor.query(workload.keyPrefix());
+    bulk.audit();
     progress.accept(
         "round %d: faults from %d s, healing from %d s, audit of %d keys from %d to %d s"
             .formatted(number, beginSeconds, stopSeconds, keys.size(), healedSeconds, seconds()));
