@@ -100,7 +100,7 @@ final class DeclaredColumns {
     List<String> notes = new ArrayList<>();
     for (FieldSurvey survey : surveys) {
       SurveyText text = new SurveyText(survey);
-      notes.addAll(text.counts());
+      text.counts().forEach(line -> notes.add("In the file: " + line));
       text.warning().ifPresent(notes::add);
     }
     return notes;

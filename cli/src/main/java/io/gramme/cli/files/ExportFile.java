@@ -185,7 +185,7 @@ final class ExportFile implements ExportTarget {
 
   @Override
   public String advice() {
-    return "The export is not complete, and %s is unchanged. Repeat the command to continue."
+    return "The export is not complete, so %s was not written. Repeat the command to continue."
         .formatted(path);
   }
 

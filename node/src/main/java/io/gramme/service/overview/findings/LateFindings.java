@@ -43,8 +43,8 @@ record LateFindings(ClusterState cluster) {
             + ".",
         "Requests ask it last. Its own clients can be slow, and so can requests whose quorum needs it.",
         isDisk
-            ? "The likely cause is its disk. Show the waits for the disk:"
-            : "The likely cause is its network, its processors or pauses of its process. Show the load:",
+            ? "The likely cause is its disk. Show the waits for the disk on its host:"
+            : "The likely cause is its network, its processors or pauses of its process. Show the load on its host:",
         cluster.commandLine().beside(late, "vmstat 1 5"));
   }
 }
