@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * In each state, each of the {@link ReportedRows} fails, warns, or reports what the healed ring
  * shows.
  */
-@Tag("ports")
+@Tag("long")
 class ReportedSuccessTest {
 
   /** The columns. Each describes the member at which the commands run. */

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A client whose requests are near several limits at once harms no node and no other client. */
-@Tag("ports")
+@Tag("long")
 class CornersOfLimitsTest {
   private static final long SEED = Long.getLong("gramme.corners.seed", 20_261_228);
 
