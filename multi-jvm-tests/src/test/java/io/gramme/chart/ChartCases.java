@@ -20,11 +20,11 @@ public final class ChartCases {
   }
 
   /**
-   * @param numbers the cases to run, from 1 to 10, and {@code tls} for the second half of 8; none
+   * @param numbers the cases to run, from 1 to 11, and {@code tls} for the second half of 8; none
    *     for all
    */
   public static void main(String[] numbers) {
-    List<String> all = List.of("1", "2", "3", "4", "5", "6", "7", "8", "9", "10", "tls");
+    List<String> all = List.of("1", "2", "3", "4", "5", "6", "7", "8", "9", "10", "11", "tls");
     List<String> wanted = numbers.length == 0 ? all : List.of(numbers);
     try {
       assertThat(wanted).isSubsetOf(all);
@@ -62,7 +62,8 @@ public final class ChartCases {
         new Case("8", "uninstall, and install on the same volumes", this::reinstall),
         new Case(
             "9", "pod 0 is paused before an upgrade, and during one", accidents::pauseDuringUpdate),
-        new Case("10", "a set-up, and the Redis port of the Service", this::applySetUp));
+        new Case("10", "a set-up, and the Redis port of the Service", this::applySetUp),
+        new Case("11", "the backup script of the manual", this::backUp));
   }
 
   private void run(List<String> wanted) {
@@ -108,6 +109,18 @@ public final class ChartCases {
             "exec 3<>/dev/tcp/%s/%s; printf '%%s\\r\\n' '*3' '$3' SET '$1' a '$4' milk '*2' '$3' GET '$1' a >&3; timeout 30 head -n 3 <&3"
                 .formatted(ring.ready().get(0).address(), port));
     assertThat(replies.lines()).containsExactly("+OK", "$4", "milk");
+  }
+
+  /** A function that unpacks each archive stands in for the upload. */
+  private void backUp() {
+    Lab.run(
+        """
+        mkdir "$LAB/backups"
+        rclone() { tar -C "$LAB/backups" -xf -; }
+        . <(sed s/shop/%s/g examples/operate/kubernetes-backup.sh)
+        """
+            .formatted(ring.name()));
+    assertThat(Lab.run("scripts/gramme backup verify \"$LAB/backups\"")).contains(ring.pods());
   }
 
   /** A ring with TLS and enforced grants, under an id that the image does not know. */

@@ -89,6 +89,22 @@ final class DistributionTest {
     assertThat(texts).contains("bread");
   }
 
+  /** The example has fixed ports, so it gets its own network. Its nodes end with the namespace. */
+  @Test
+  @Tag("root")
+  void exampleStartsRingOfThree() throws IOException, InterruptedException {
+    String text =
+        type(
+            """
+            unshare --net --pid --fork --kill-child --mount-proc bash -ec '
+              ip link set lo up
+              bash examples/operate/three-nodes.sh
+              scripts/gramme put notes/first bread --pw 3
+              scripts/gramme get notes/first --node 127.0.0.1:8100'
+            """);
+    assertThat(text).endsWith("bread");
+  }
+
   @Test
   void noticeNamesExactlyTheLibraries() throws IOException {
     List<String> prefixes =
