@@ -2,8 +2,8 @@
 
 /** Returns all values of a key, and their context. */
 async function read(url) {
-  const response = await fetch(url, { headers: { Accept: "application/json" } });
-  const context = response.headers.get("X-Riak-Vclock");
+  const response = await fetch(url, { headers: { Accept: 'application/json' } });
+  const context = response.headers.get('X-Riak-Vclock');
   const body = await response.text();
   if (response.status === 404) return { values: [], context };
   if (response.status === 200) return { values: [JSON.parse(body)], context };
@@ -14,9 +14,9 @@ async function read(url) {
 
 /** Replaces the values that the context covers. */
 async function write(url, value, context) {
-  const headers = { "Content-Type": "application/json" };
-  if (context) headers["X-Riak-Vclock"] = context;
-  const response = await fetch(url, { method: "PUT", headers, body: JSON.stringify(value) });
+  const headers = { 'Content-Type': 'application/json' };
+  if (context) headers['X-Riak-Vclock'] = context;
+  const response = await fetch(url, { method: 'PUT', headers, body: JSON.stringify(value) });
   if (!response.ok) throw new Error(`${response.status} ${await response.text()}`);
 }
 
@@ -25,4 +25,4 @@ const url = `http://${node}/types/siblings/buckets/carts/keys/${encodeURICompone
 const { values, context } = await read(url);
 const cart = [...new Set([...values.flat(), article])].sort();
 await write(url, cart, context);
-console.log(cart.join(", "));
+console.log(cart.join(', '));
