@@ -99,7 +99,7 @@ final class DistributionTest {
             unshare --net --pid --fork --kill-child --mount-proc bash -ec '
               ip link set lo up
               bash examples/operate/three-nodes.sh
-              scripts/gramme put notes/first bread --pw 3
+              until scripts/gramme put notes/first bread --pw 3 --node 127.0.0.1:8098; do sleep 1; done
               scripts/gramme get notes/first --node 127.0.0.1:8100'
             """);
     assertThat(text).endsWith("bread");
