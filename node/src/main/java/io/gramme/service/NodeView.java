@@ -186,6 +186,8 @@ public final class NodeView {
     Set<NodeId> others = new HashSet<>(ring().map(Ring::participants).orElse(Set.of()));
     self().map(ProbeAnswer::id).ifPresent(others::remove);
     RingState stored = state();
+    // The state changes before the ring, and has then forgotten the features of a removed member.
+    stored.ring().ifPresent(next -> others.retainAll(next.participants()));
     MemberSupport support =
         stored.support().merge(MemberSupport.of(probeAnswers.values(), stored.identity()));
     if (isInUse) others.removeIf(member -> support.staysOut(member, formats));

@@ -3,6 +3,7 @@ package io.gramme.cluster.ringstate;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import io.gramme.cluster.liveness.FormatVersions;
+import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
@@ -11,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -63,6 +65,12 @@ public record MemberSupport(SortedMap<NodeId, Entry> entries) {
       if (!ring.excludes(answer.ring()))
         entries.put(answer.id(), new Entry(answer.startCount(), answer.formats().features()));
     return new MemberSupport(entries);
+  }
+
+  /** What a new node has reported when it introduced itself. */
+  public static MemberSupport of(NodeDescriptor node, FormatVersions formats) {
+    return new MemberSupport(
+        new TreeMap<>(Map.of(node.id(), new Entry(node.startCount(), formats.features()))));
   }
 
   /** The entry of the later start of each node. */

@@ -267,7 +267,11 @@ public final class RingKeeper
             journal.perform(
                 now,
                 rules.stageNewcomer(
-                    now, stage.change(), stage.newcomer(), dependencies.wallMillis().getAsLong()),
+                    now,
+                    stage.change(),
+                    stage.newcomer(),
+                    stage.support(),
+                    dependencies.wallMillis().getAsLong()),
                 stage.replyTo(),
                 RingKeeper::staged),
         message -> stage.replyTo().tell(Refused.because(message)));

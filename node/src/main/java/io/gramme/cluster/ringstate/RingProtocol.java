@@ -69,9 +69,16 @@ public interface RingProtocol {
   /**
    * Stages a {@link Change.Join} or a {@link Change.Replace}. The reply is that of {@link Stage}.
    * Rejected if another node with the same id still answers.
+   *
+   * @param support the features of the newcomer, if known. A forced commit can precede its first
+   *     probe
    */
   record StageNewcomer(
-      Change change, NodeDescriptor newcomer, Deadline deadline, ActorRef<Outcome> replyTo)
+      Change change,
+      NodeDescriptor newcomer,
+      MemberSupport support,
+      Deadline deadline,
+      ActorRef<Outcome> replyTo)
       implements Order {}
 
   /** Removes all staged changes. The reply is that of {@link Stage}. */

@@ -102,21 +102,25 @@ record RingRules(NodeDescriptor self) {
     Optional<NodeId> newcomer = StagedChanges.newcomerOf(change);
     if (newcomer.isPresent() && state.addresses().of(newcomer.get()).isEmpty())
       return Refuse.because("the address of node " + newcomer.get() + " is unknown");
-    return stage(state, change, AddressBook.EMPTY, nowMillis);
+    return stage(state, change, RingDelta.about(state.root()), nowMillis);
   }
 
-  Decision stageNewcomer(RingState state, Change change, NodeDescriptor newcomer, long nowMillis) {
+  Decision stageNewcomer(
+      RingState state,
+      Change change,
+      NodeDescriptor newcomer,
+      MemberSupport support,
+      long nowMillis) {
     if (StagedChanges.newcomerOf(change).filter(newcomer.id()::equals).isEmpty())
       return Refuse.because("the change does not add node " + newcomer.id());
-    return stage(
-        state, change, AddressBook.EMPTY.with(newcomer.id(), newcomer.address()), nowMillis);
+    return stage(state, change, withAddress(state, newcomer).delta().with(support), nowMillis);
   }
 
-  private Decision stage(RingState state, Change change, AddressBook addresses, long nowMillis) {
+  private Decision stage(RingState state, Change change, RingDelta ofNewcomer, long nowMillis) {
     Optional<String> objection = objection(state, change);
     if (objection.isPresent()) return Refuse.because(objection.get());
     StagedChanges staged = state.staged().with(change, nowMillis, self.id());
-    return new Accept(RingDelta.about(state.root()).with(staged).with(addresses));
+    return new Accept(ofNewcomer.with(staged));
   }
 
   private static Optional<String> objection(RingState state, Change change) {
@@ -175,7 +179,8 @@ record RingRules(NodeDescriptor self) {
     if (!plan.mayBeCommitted(force))
       return new Refuse(plan.problems().stream().map(PlanProblem::message).toList());
     RingVersion version = plan.commit(self.id(), nowMillis, force);
-    return new Accept(RingDelta.about(state.root()).with(version));
+    // A member with unknown features would stop renewals and sorted sets at the receiver.
+    return new Accept(RingDelta.about(state.root()).with(version).with(state.support()));
   }
 
   /** Sets a transfer mark. A merge ignores it if {@code of} is not the current version. */

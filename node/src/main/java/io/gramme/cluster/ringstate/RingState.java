@@ -109,7 +109,7 @@ public final class RingState {
     return staged;
   }
 
-  /** The features of the nodes that have an address, as far as any node has probed them. */
+  /** The features of the nodes that have an address, as far as any node has asked them. */
   public MemberSupport support() {
     return support;
   }

@@ -2,6 +2,7 @@ package io.gramme.service.ring;
 
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.liveness.NodeDescriptor;
+import io.gramme.cluster.ringstate.MemberSupport;
 import io.gramme.cluster.ringstate.RingProtocol;
 import io.gramme.cluster.ringstate.RingSnapshot;
 import io.gramme.cluster.ringstate.SeedClient;
@@ -160,15 +161,17 @@ public final class RingAdminService implements RingAdmin {
                   RingCreationCheck.problem(contact, dependencies.view().formats());
               if (problem.isPresent()) return done(AdminResult.refused(problem.get()));
               NodeDescriptor newNode = contact.node().orElseThrow().descriptor();
-              return stageNewNode(change.apply(newNode), newNode);
+              var support = MemberSupport.of(newNode, contact.node().orElseThrow().formats());
+              return stageNewNode(change.apply(newNode), newNode, support);
             });
   }
 
-  private CompletionStage<AdminResult> stageNewNode(Change change, NodeDescriptor newNode) {
+  private CompletionStage<AdminResult> stageNewNode(
+      Change change, NodeDescriptor newNode, MemberSupport support) {
     return keeper
         .order(
             (deadline, replyTo) ->
-                new RingProtocol.StageNewcomer(change, newNode, deadline, replyTo))
+                new RingProtocol.StageNewcomer(change, newNode, support, deadline, replyTo))
         .thenCompose(
             reply -> withRisk(change, reply.result(staged -> staged("staged: " + change))));
   }
@@ -357,7 +360,7 @@ public final class RingAdminService implements RingAdmin {
         encrypts() || dependencies.view().formats().wire() > Feature.FIRST_FORMAT;
     return needsContact && Endpoint.isValid(descriptor.http())
         ? admit(new Endpoint(descriptor.http()), met -> change)
-        : stageNewNode(change, descriptor);
+        : stageNewNode(change, descriptor, MemberSupport.EMPTY);
   }
 
   /** Whether this node sends only TLS to other nodes. */

@@ -132,14 +132,18 @@ class LostMemberProperties {
         case 1 -> stage(new Change.Leave(member));
         default -> {
           NodeDescriptor by = newNode();
-          apply(RULES.stageNewcomer(state, new Change.Replace(member, by.member()), by, 1));
+          apply(
+              RULES.stageNewcomer(
+                  state, new Change.Replace(member, by.member()), by, MemberSupport.EMPTY, 1));
         }
       }
     }
 
     void stageJoin() {
       NodeDescriptor node = newNode();
-      apply(RULES.stageNewcomer(state, new Change.Join(Member.of(node.id())), node, 1));
+      apply(
+          RULES.stageNewcomer(
+              state, new Change.Join(Member.of(node.id())), node, MemberSupport.EMPTY, 1));
     }
 
     void stage(Change change) {

@@ -10,12 +10,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gramme.cluster.liveness.FormatVersions;
+import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.RingIdentity;
+import io.gramme.core.ring.plan.Change;
+import io.gramme.core.ring.plan.MembershipPlan;
+import io.gramme.core.ring.plan.PlanInputs;
 import io.gramme.documents.Documents;
 import io.gramme.documents.NodeSelf;
 import io.gramme.service.NodeView;
@@ -23,6 +27,7 @@ import io.gramme.service.TestViews;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Ann probes its peers. */
@@ -74,6 +79,22 @@ class MemberSupportTest {
     assertThat(view.membersLacking(Feature.USERS, false)).containsExactly(BOB);
   }
 
+  /** The receiver has missed the staged change, and no node has probed dan. */
+  @Test
+  void commitBringsFeaturesOfNewMember() {
+    RingState received = FOUNDED.merge(replacementOfCat());
+    assertThat(received.support().lacking(Feature.PATCH, Set.of(DAN), false)).isEmpty();
+  }
+
+  @Test
+  void removedMemberPreventsNoUseBeforeNextRingIsPublished() {
+    NodeView view = TestViews.create();
+    view.publishSelf(answer(ANN, 1, FormatVersions.OURS));
+    view.publishRing(FOUNDED.ring().orElseThrow());
+    view.publishState(FOUNDED.merge(replacementOfCat()));
+    assertThat(view.membersLacking(Feature.PATCH, false)).containsExactly(BOB);
+  }
+
   @Test
   void storesNothingForStrangersAndRepeatedAnswers() {
     ProbeAnswer bob = answer(BOB, 1, FormatVersions.OURS);
@@ -92,6 +113,22 @@ class MemberSupportTest {
     JsonNode self = Documents.tree(Map.of("formats", formats, "tls", Map.of()));
     assertThat(FormatVersions.of(Documents.read(self, NodeSelf.class)).features())
         .containsExactlyInAnyOrder("later", "tls");
+  }
+
+  /** The delta of a forced commit in which dan replaces cat. */
+  private static RingDelta replacementOfCat() {
+    NodeDescriptor dan = descriptor(DAN, 1);
+    MemberSupport support = MemberSupport.of(dan, FormatVersions.OURS);
+    Change change = new Change.Replace(CAT, dan.member());
+    RingState staged = FOUNDED.merge(delta(RULES.stageNewcomer(FOUNDED, change, dan, support, 1)));
+    MembershipPlan plan =
+        MembershipPlan.of(
+            staged.ring().orElseThrow(), List.of(change), new PlanInputs(new TreeMap<>(), 0));
+    return delta(RULES.commit(staged, plan, plan.id(), true, 2));
+  }
+
+  private static RingDelta delta(RingRules.Decision decision) {
+    return ((RingRules.Accept) decision).delta();
   }
 
   private static Set<NodeId> lacking(RingState state, boolean isInUse) {

@@ -277,7 +277,9 @@ class RingKeeperTest {
     stageJoin(BOB);
     answering.put("bob:8098", answer(BOB, 1));
     NodeDescriptor twin = new NodeDescriptor(BOB, 100, "", "elsewhere:8098", "other disk", 7);
-    keeper.tell(new StageNewcomer(new Change.Join(Member.of(BOB)), twin, LATER, client.getRef()));
+    keeper.tell(
+        new StageNewcomer(
+            new Change.Join(Member.of(BOB)), twin, MemberSupport.EMPTY, LATER, client.getRef()));
     assertThat(refusal()).startsWith("node bob runs already at bob:8098");
     NodeDescriptor me = new NodeDescriptor(ANN, 100, "", "elsewhere:8098", "other disk", 7);
     introduce(
@@ -315,7 +317,11 @@ class RingKeeperTest {
   private void stageJoin(NodeId node) {
     keeper.tell(
         new StageNewcomer(
-            new Change.Join(Member.of(node)), descriptor(node, 1), LATER, client.getRef()));
+            new Change.Join(Member.of(node)),
+            descriptor(node, 1),
+            MemberSupport.EMPTY,
+            LATER,
+            client.getRef()));
     client.expectMessageClass(ChangesStaged.class);
   }
 

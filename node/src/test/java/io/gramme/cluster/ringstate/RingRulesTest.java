@@ -44,7 +44,10 @@ class RingRulesTest {
     RingState staged = merged(STATE, stageNewNode(STATE, new Change.Join(Member.of(DAN))));
     assertThat(refusal(stageNewNode(staged, new Change.Replace(BOB, Member.of(DAN)))))
         .contains("another staged change already adds");
-    assertThat(refusal(RULES.stageNewcomer(STATE, new Change.Leave(BOB), descriptor(DAN, 1), 9)))
+    assertThat(
+            refusal(
+                RULES.stageNewcomer(
+                    STATE, new Change.Leave(BOB), descriptor(DAN, 1), MemberSupport.EMPTY, 9)))
         .contains("does not add node dan");
   }
 
@@ -157,7 +160,7 @@ class RingRulesTest {
   }
 
   private static Decision stageNewNode(RingState state, Change change) {
-    return RULES.stageNewcomer(state, change, descriptor(DAN, 1), 9);
+    return RULES.stageNewcomer(state, change, descriptor(DAN, 1), MemberSupport.EMPTY, 9);
   }
 
   private static RingState merged(RingState state, Decision decision) {

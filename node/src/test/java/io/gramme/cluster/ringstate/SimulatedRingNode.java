@@ -176,7 +176,7 @@ public final class SimulatedRingNode implements GossipSender.Transport {
   /** Stages the join of a node, as an operator does. */
   public void stageJoin(NodeDescriptor newcomer, long nowMillis) {
     Change join = new Change.Join(newcomer.member());
-    change(accepted(rules.stageNewcomer(state, join, newcomer, nowMillis)));
+    change(accepted(rules.stageNewcomer(state, join, newcomer, MemberSupport.EMPTY, nowMillis)));
   }
 
   /** Commits the staged changes. All nodes have reported to the plan. */

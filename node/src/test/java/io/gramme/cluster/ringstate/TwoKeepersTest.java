@@ -100,7 +100,11 @@ class TwoKeepersTest {
     ann.connectTo(bob);
     ann.keeper.tell(
         new StageNewcomer(
-            new Change.Join(Member.of(BOB)), descriptor(BOB, 1), LATER, ann.client.getRef()));
+            new Change.Join(Member.of(BOB)),
+            descriptor(BOB, 1),
+            MemberSupport.EMPTY,
+            LATER,
+            ann.client.getRef()));
     ann.client.expectMessageClass(ChangesStaged.class);
     Awaitility.await().atMost(TIMEOUT).until(() -> bob.endpoints.participants().containsKey(ANN));
     assertThat(bob.state.isBlank()).as("it has no ring before the commit").isTrue();

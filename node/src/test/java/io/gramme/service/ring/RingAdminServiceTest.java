@@ -42,6 +42,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -196,6 +197,7 @@ class RingAdminServiceTest {
         service.stage(new MembershipRequest.Join(new Endpoint("bob:8098")));
     RingProtocol.StageNewcomer stage = keeper.expectMessageClass(RingProtocol.StageNewcomer.class);
     assertThat(stage.newcomer()).isEqualTo(BOB);
+    assertThat(stage.support().lacking(Feature.PATCH, Set.of(BOB.id()), false)).isEmpty();
     assertThat(stage.change()).isEqualTo(new Change.Join(BOB.member()));
     stage.replyTo().tell(STAGED);
     assertThat(done(staged)).asString().startsWith("staged: bob joins; nothing moves yet; next");
