@@ -91,7 +91,10 @@ spec:
           lifecycle:
             preStop:
               exec:
-                command: [bash, -c, "sleep 5 & gramme-health may-stop {{ sub $grace 90 }} 2>/proc/1/fd/2; wait"]
+                command:
+                  - bash
+                  - -c
+                  - sleep 5 & gramme-health may-stop {{ sub $grace 90 }} {{ include "gramme.suffix" . }} 2>/proc/1/fd/2; wait
           volumeMounts:
             - {name: data, mountPath: /var/lib/gramme}
             - {name: run, mountPath: /run/gramme}

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** Runs the cases of the chart under a writing client, and then reads all acknowledged writes. */
 public final class ChartCases {
@@ -24,16 +25,15 @@ public final class ChartCases {
    *     for all
    */
   public static void main(String[] numbers) {
-    List<String> all = List.of("1", "2", "3", "4", "5", "6", "7", "8", "9", "10", "11", "tls");
-    List<String> wanted = numbers.length == 0 ? all : List.of(numbers);
+    List<String> wanted = List.of(numbers);
     try {
-      assertThat(wanted).isSubsetOf(all);
       if (!wanted.equals(List.of("tls"))) {
         Release plain = new Release("plain");
         plain.install(3);
         new ChartCases(plain).run(wanted);
       }
-      if (wanted.contains("tls")) new ChartCases(secured()).run(List.of("1", "4", "6"));
+      if (wanted.isEmpty() || wanted.contains("tls"))
+        new ChartCases(secured()).run(List.of("1", "4", "6"));
       System.out.println("The chart passed.");
       System.exit(0);
     } catch (RuntimeException | AssertionError e) {
@@ -67,8 +67,12 @@ public final class ChartCases {
   }
 
   private void run(List<String> wanted) {
-    for (Case each : cases()) {
-      if (!wanted.contains(each.number())) continue;
+    List<Case> cases = cases();
+    assertThat(wanted)
+        .filteredOn(it -> !it.equals("tls"))
+        .isSubsetOf(cases.stream().map(Case::number).toList());
+    for (Case each : cases) {
+      if (!wanted.isEmpty() && !wanted.contains(each.number())) continue;
       long start = System.nanoTime();
       each.steps().run();
       ring.assertMembers();
@@ -85,8 +89,13 @@ public final class ChartCases {
     ring.uninstall();
   }
 
+  /** While a member is down, no other may stop. The uninstall must not wait for it. */
   private void reinstall() {
+    Lab.hold(ring.pod(2));
+    var log = CompletableFuture.supplyAsync(() -> Lab.run("kubectl logs -f " + ring.pod(0)));
     ring.uninstall();
+    assertThat(log.join()).contains("The node stops, because the Service");
+    Lab.startAll();
     ring.install(ring.pods().size());
   }
 
