@@ -5,13 +5,18 @@ import io.gramme.storage.files.DurableFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** A temporary folder for one test. */
 public record Scratch(Path path) implements AutoCloseable {
+
+  private static final int MAX_COPY_ATTEMPTS = 1_000;
 
   public static Scratch create() {
     try {
@@ -25,19 +30,45 @@ public record Scratch(Path path) implements AutoCloseable {
     return path.resolve(name);
   }
 
-  /** Copies all files as they are now, like a crash would leave them. */
+  /**
+   * Copies all files as they are at one moment, like a crash would leave them. It begins again if
+   * an open database changes them meanwhile, for example by a compaction.
+   */
   public Path copyOf(Path folder, String name) {
     Path target = at(name);
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.toList()) {
+    try {
+      for (int attempt = 0; attempt < MAX_COPY_ATTEMPTS; attempt++) {
+        if (copyIfUnchanged(folder, target)) return target;
+        if (Files.exists(target)) new DurableFolder(target).delete();
+      }
+      throw new IOException(folder + " is missing, or its files keep changing");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static boolean copyIfUnchanged(Path folder, Path target) throws IOException {
+    try {
+      SortedMap<Path, Long> before = sizesIn(folder);
+      for (Path file : before.keySet()) {
         Path copy = target.resolve(folder.relativize(file).toString());
         if (Files.isDirectory(file)) Files.createDirectories(copy);
         else Files.copy(file, copy);
       }
-      return target;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      return before.equals(sizesIn(folder));
+    } catch (NoSuchFileException deleted) {
+      return false;
     }
+  }
+
+  private static SortedMap<Path, Long> sizesIn(Path folder) throws IOException {
+    SortedMap<Path, Long> sizes = new TreeMap<>();
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.toList()) sizes.put(file, Files.size(file));
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+    return sizes;
   }
 
   /** The files whose names match, oldest first. */
