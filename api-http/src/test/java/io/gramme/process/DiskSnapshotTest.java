@@ -42,9 +42,10 @@ class DiskSnapshotTest {
                     < 300);
     waiting().until(() -> ann.get(KEY).statusCode() == 404);
     waiting().ignoreExceptions().untilAsserted(this::copyDiskOfBob);
-    long copied = markOf(bob);
+    String directoryOfBob = self(bob).identity().directory();
+    long copied = storedMark(snapshots.resolve("bob"), directoryOfBob);
     assertThat(ann.put(KEY, "held").statusCode()).isEqualTo(204);
-    waiting().until(() -> markOf(bob) > copied && isStoredByAnn(bob));
+    waiting().until(() -> storedMark(disks.resolve("ann"), directoryOfBob) > copied);
     nodes.stopAll();
     String permitOfAnn = Files.readString(disks.resolve("ann/voter-permit"));
 
@@ -59,15 +60,15 @@ class DiskSnapshotTest {
     assertThat(disks.resolve("ann/voter-permit")).hasContent(permitOfAnn);
   }
 
-  private static long markOf(WholeNode node) throws Exception {
-    return self(node).cluster().syncMark().orElse(0L);
-  }
-
-  private boolean isStoredByAnn(WholeNode node) throws Exception {
-    Path file = disks.resolve("ann/sync-marks");
-    return Files.exists(file)
-        && Files.readString(file)
-            .contains("%s=%016x".formatted(self(node).identity().directory(), markOf(node)));
+  /** Reads the file, because the mark in the responses of a node lags behind it. */
+  private static long storedMark(Path data, String directoryId) throws IOException {
+    Path file = data.resolve("sync-marks");
+    if (!Files.exists(file)) return 0;
+    return Files.readAllLines(file).stream()
+        .filter(line -> line.startsWith(directoryId + "="))
+        .mapToLong(line -> Long.parseUnsignedLong(line.split("=")[1], 16))
+        .findAny()
+        .orElse(0);
   }
 
   /** Fails if the node renames a file meanwhile. */
