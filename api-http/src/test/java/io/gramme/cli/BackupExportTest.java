@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Exports from the backups of a ring of five, and brings its buckets back while eve is down. Eve's
  * backup precedes half of the writes, so its replicas are stale.
  */
-@Tag("tools")
+@Tag("copies")
 class BackupExportTest {
 
   private static final int EVE = 4;

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups, exports and imports of consistent types, with real nodes. */
-@Tag("ports")
+@Tag("copies")
 class ConsistentCopiesTest {
 
   private static final String CONSISTENT = "'gramme_consistent':true";

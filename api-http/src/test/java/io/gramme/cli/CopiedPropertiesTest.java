@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each way to copy a ring keeps which values are a bucket's own, and says what it cannot keep. */
-@Tag("ports")
+@Tag("copies")
 class CopiedPropertiesTest {
 
   private static final String ORDERS = "/types/shop/buckets/orders";

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Exports from real nodes, and imports of these files. */
-@Tag("ports")
+@Tag("copies")
 class ExportTest {
 
   private static final String HEADERS = "/buckets/headers/keys/%FF+k";

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups, exports and imports of a type with a change feed, with real nodes. */
-@Tag("ports")
+@Tag("copies")
 class FeedCopiesTest {
 
   private static final String FOLLOWED = "/types/orders/buckets/followed";

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Imports from a second node of ours, and from a {@link FakeRiak}. */
-@Tag("ports")
+@Tag("copies")
 class ImportFromRiakTest {
 
   private static final ByteString ODD =

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * history has random writes, kills of the mirror, failed requests and stopped nodes. {@code
  * -Dmirror.seed} repeats one, as far as threads allow.
  */
-@Tag("upgrade")
+@Tag("copies")
 class MirrorFaultsTest {
 
   private static final String REAPING =

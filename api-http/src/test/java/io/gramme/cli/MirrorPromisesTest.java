@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a successful mirror promises, after events that no feed names. */
-@Tag("upgrade")
+@Tag("copies")
 class MirrorPromisesTest {
 
   private static final String ORDERS = "/types/shop/buckets/orders";

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The events that end a mirror, and the ways to continue. Each case has two new rings. */
-@Tag("upgrade")
+@Tag("copies")
 class MirrorStopsTest {
 
   private static final String BUCKET = "/types/shop/buckets/b";

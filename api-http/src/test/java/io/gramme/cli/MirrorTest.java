@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a mirror copies, and what it leaves. Each case has its own type, and ends its mirror. */
-@Tag("upgrade")
+@Tag("copies")
 class MirrorTest {
 
   private static final String EXPIRES_IN = "X-Gramme-Expires-In";

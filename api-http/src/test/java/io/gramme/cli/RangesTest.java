@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The import, export and {@code empty} of buckets with two ranges in each partition, in a ring of
  * five.
  */
-@Tag("ports")
+@Tag("copies")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RangesTest {
 

@@ -29,7 +29,7 @@ class RestoreIntoProperties {
   /** About the number of moments of a whole restore. */
   private static final int MOMENTS = 160;
 
-  @Tag("tools")
+  @Tag("copies")
   @Example
   void restoresSameContentsWithOneSeed() throws Exception {
     restoresSameContents(1);

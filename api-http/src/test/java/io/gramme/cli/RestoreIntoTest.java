@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Restores the backups of a ring of two into other rings. Bob stops after its backup: ann stores
  * hints for it, which are the only replicas of some keys.
  */
-@Tag("tools")
+@Tag("copies")
 class RestoreIntoTest {
 
   private static final int ORDERS = 24;

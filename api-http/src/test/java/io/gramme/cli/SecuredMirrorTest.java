@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A mirror between two rings with different CAs, whose users have the documented permissions. */
-@Tag("upgrade")
+@Tag("security")
 class SecuredMirrorTest {
 
   private static final String OF_BOTH = "get,index,list_buckets,get_bucket,get_bucket_type,observe";

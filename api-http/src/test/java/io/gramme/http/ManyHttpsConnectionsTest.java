@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Encrypted connections above the limit. The node must still respond to health checks. */
-@Tag("ports")
+@Tag("security")
 class ManyHttpsConnectionsTest {
 
   private static final String CHECK = "GET /health/live HTTP/1.1";

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the server knows about the sender of a request. */
-@Tag("ports")
+@Tag("security")
 class PeerTest {
 
   private static final String GET = "GET / HTTP/1.1";

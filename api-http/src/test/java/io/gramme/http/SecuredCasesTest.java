@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The cases of other classes over https, as a user, at the level {@code enforce}. A route without
  * an entry in the table of permissions returns 404 here.
  */
-@Tag("ports")
+@Tag("security")
 class SecuredCasesTest {
 
   @BeforeAll

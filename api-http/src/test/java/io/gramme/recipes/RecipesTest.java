@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each recipe runs once for each of its requests, whose node dies before or after the effect. */
-@Tag("tools")
+@Tag("ports")
 class RecipesTest {
 
   @TempDir static Path directory;

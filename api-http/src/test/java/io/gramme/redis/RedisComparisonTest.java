@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * exceptions, apart from three that {@link #agree} permits: the order of entries and keys, the
  * seconds between the two servers, and the words of an error of Lua.
  */
-@Tag("tools")
+@Tag("ports")
 class RedisComparisonTest {
 
   private static final int STEPS = Integer.getInteger("gramme.redis.steps", 2_000);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The manual's commands move the keys of a Redis whose clients continue. */
-@Tag("tools")
+@Tag("ports")
 class RedisMoveTest {
   @TempDir private Path folder;
 

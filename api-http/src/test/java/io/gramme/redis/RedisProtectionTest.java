@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The handshakes, users and limits of the Redis port. The secret of shop is pohs. */
-@Tag("ports")
+@Tag("security")
 class RedisProtectionTest {
 
   private static final String MIB = "x".repeat(1 << 20);

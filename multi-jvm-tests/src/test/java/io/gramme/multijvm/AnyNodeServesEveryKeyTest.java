@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** All nodes return the same results. */
-@Tag("ring")
+@Tag("outages")
 class AnyNodeServesEveryKeyTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.THREE;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A backup during writes can be restored to the node, to the whole ring, and to another ring. The
  * ring has both engines.
  */
-@Tag("tools")
+@Tag("copies")
 class BackupTest {
 
   private static final Path FOLDER = Path.of("target", "nodes", "backups").toAbsolutePath();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A majority that restarts during a network partition forms a second Pekko cluster. Both merge
  * later.
  */
-@Tag("ring")
+@Tag("outages")
 class ClusterMergeTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.THREE;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.Keys;
 
 /** Users and their grants are enforced under load, and apply at all nodes at once. */
-@Tag("ports")
+@Tag("security")
 class GrantsTest {
 
   private static final int SOME = 40;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** The web console shows and edits the value of a key. */
-@Tag("ring")
+@Tag("outages")
 class KeyViewTest extends InBrowser {
 
   @Test

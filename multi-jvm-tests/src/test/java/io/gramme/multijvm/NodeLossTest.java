@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** No acknowledged write is lost when a node is killed or paused, and the node recovers. */
-@Tag("ring")
+@Tag("outages")
 @Tag("long-form")
 class NodeLossTest {
 

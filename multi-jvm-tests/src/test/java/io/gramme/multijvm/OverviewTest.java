@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Each node describes the whole cluster, also while members are unreachable. */
-@Tag("ring")
+@Tag("outages")
 class OverviewTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.THREE;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** During any network partition, both sides accept requests. Afterwards all writes exist. */
-@Tag("ring")
+@Tag("outages")
 class PartitionTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.THREE;

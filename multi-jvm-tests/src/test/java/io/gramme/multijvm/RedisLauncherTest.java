@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The option --redis gives a node that the programs of Redis can use, also with --apply. */
-@Tag("tools")
+@Tag("ports")
 final class RedisLauncherTest {
 
   private static final Path INSTALLED = Path.of("target", "redis-launcher").toAbsolutePath();

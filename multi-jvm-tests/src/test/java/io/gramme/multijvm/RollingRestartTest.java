@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** All nodes restart in turn, as for an upgrade, and clients lose no write. */
-@Tag("ring")
+@Tag("outages")
 class RollingRestartTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.THREE;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * all certificates, and becomes plain again. All this happens under load. In the long form, the
  * ring begins with the latest release.
  */
-@Tag("ports")
+@Tag("security")
 @Tag("long-form")
 class SecurityTest {
 

@@ -31,9 +31,9 @@ class SlowestTest {
   }
 
   @Test
-  void warnsOfShardAboveTwoAndHalfTimesFirstTier() throws Exception {
-    assertThat(slowest(began("first", 25), began("ring", 21), began("ports", 11)))
-        .contains("Warning: the shard ports", "4.0  first", "10.0  ring")
+  void warnsOfShardAbove175PercentOfFirstTier() throws Exception {
+    assertThat(slowest(began("first", 19), began("ring", 15), began("ports", 8)))
+        .contains("Warning: the shard ports", "4.0  first", "7.0  ring")
         .containsOnlyOnce("Warning");
   }
 

@@ -20,7 +20,8 @@ import org.junit.platform.suite.api.SelectClasses;
 class SuitesTest {
 
   private static final Set<String> PARTS =
-      Set.of("cluster", "upgrade", "ring", "ports", "tools", "long");
+      Set.of(
+          "cluster", "upgrade", "ring", "outages", "ports", "security", "copies", "tools", "long");
   private static final Set<Class<?>> WITHOUT_NODES =
       Set.of(NamespacesTest.class, NetworkTest.class, SlowestTest.class, SuitesTest.class);
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** All acknowledged writes survive a restart of all nodes. */
-@Tag("ring")
+@Tag("outages")
 class WholeClusterRestartTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.THREE;
