@@ -1,5 +1,6 @@
 package io.gramme.simulation;
 
+import static io.gramme.simulation.FaultSearch.assertDetected;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.simulation.bulk.BulkFaults;
@@ -33,27 +34,29 @@ class ClusterSimulationTest {
   /** Where the search for a fault begins. It only saves time. */
   private static final Map<PlantedFault, Integer> SEARCH_FROM =
       Map.ofEntries(
-          Map.entry(PlantedFault.REUSE_DOT_AFTER_LOST_TAIL, 35),
-          Map.entry(PlantedFault.REMOVE_HINT_ON_SENDING, 4),
+          Map.entry(PlantedFault.REUSE_DOT_AFTER_LOST_TAIL, 73),
+          Map.entry(PlantedFault.REMOVE_HINT_ON_SENDING, 7),
           Map.entry(PlantedFault.REMOVE_CHANGED_HINT, 122),
-          Map.entry(PlantedFault.REAP_WITH_HINTS_OUTSTANDING, 4),
+          Map.entry(PlantedFault.REAP_WITH_HINTS_OUTSTANDING, 6),
           Map.entry(PlantedFault.NO_FALLBACKS, 5),
-          Map.entry(PlantedFault.READ_DROPS_A_SIBLING, 25),
-          Map.entry(PlantedFault.WIPED_REPLICA_IS_VERIFIED, 2),
+          Map.entry(PlantedFault.READ_DROPS_A_SIBLING, 42),
+          Map.entry(PlantedFault.WIPED_REPLICA_IS_VERIFIED, 20),
           Map.entry(PlantedFault.FOLLOW_MACHINE_CLOCK, 2),
-          Map.entry(PlantedFault.OUTDATED_DISK_COUNTS, 7),
-          Map.entry(PlantedFault.REPEAT_INCREMENTS, 16),
-          Map.entry(PlantedFault.CHECK_DELETED_SIBLINGS_SEPARATELY, 65),
-          Map.entry(PlantedFault.QUERY_ASKS_ONE_REPLICA, 15),
+          Map.entry(PlantedFault.OUTDATED_DISK_COUNTS, 28),
+          Map.entry(PlantedFault.REPEAT_INCREMENTS, 17),
+          Map.entry(PlantedFault.CHECK_DELETED_SIBLINGS_SEPARATELY, 68),
+          Map.entry(PlantedFault.QUERY_ASKS_ONE_REPLICA, 22),
           Map.entry(PlantedFault.QUERY_DROPS_DISPUTED_ENTRIES, 16),
-          Map.entry(PlantedFault.UNVERIFIED_REPLICA_ANSWERS_QUERIES, 39),
-          Map.entry(PlantedFault.TRUST_ENTRIES_AFTER_EARLIER_VERSION, 5),
-          Map.entry(PlantedFault.BATCH_COUNTS_UNASKED_REPLICA, 12),
-          Map.entry(PlantedFault.TOKEN_NAMES_NO_FALLBACK, 42),
-          Map.entry(PlantedFault.TOKEN_NEVER_AGES, 2),
-          Map.entry(PlantedFault.NO_COMPARISON, 5),
+          Map.entry(PlantedFault.UNVERIFIED_REPLICA_ANSWERS_QUERIES, 68),
+          Map.entry(PlantedFault.TRUST_ENTRIES_AFTER_EARLIER_VERSION, 35),
+          Map.entry(PlantedFault.BATCH_COUNTS_UNASKED_REPLICA, 16),
+          Map.entry(PlantedFault.TOKEN_NAMES_NO_FALLBACK, 55),
+          Map.entry(PlantedFault.TOKEN_NEVER_AGES, 3),
+          Map.entry(PlantedFault.NO_COMPARISON, 36),
           Map.entry(PlantedFault.QUERY_PASSES_FENCE, 3),
-          Map.entry(PlantedFault.CLEANUP_DURING_SCAN_COUNTS, 223),
+          Map.entry(PlantedFault.CLEANUP_DURING_SCAN_COUNTS, 283),
+          Map.entry(PlantedFault.FORMER_MEMBER_PASSES_FENCE, 22),
+          Map.entry(PlantedFault.IGNORE_SUSPECTED_NODES, 16),
           Map.entry(PlantedFault.NO_FENCE, 2));
 
   /** {@code FeedSimulationTest} has the histories that are made for these. */
@@ -151,13 +154,14 @@ class ClusterSimulationTest {
   @MethodSource("io.gramme.simulation.values.ValueFault#all")
   @Tag("cluster")
   void detectsPlantedFault(PlantedFault fault) {
-    assertDetected(fault, SEARCH_FROM.getOrDefault(fault, 1), ValueFault.of(fault).pattern());
+    assertDetected(
+        HISTORIES, fault, SEARCH_FROM.getOrDefault(fault, 1), ValueFault.of(fault).pattern());
   }
 
   @Test
   @Tag("cluster")
   void detectsPlantedFaultsOfBulkWork() {
-    BulkFaults.ALL.forEach((fault, pattern) -> assertDetected(fault, 1, pattern));
+    BulkFaults.ALL.forEach((fault, pattern) -> assertDetected(HISTORIES, fault, 1, pattern));
   }
 
   /** Shows that each check of I8 detects copies that do not know each other. */
@@ -167,11 +171,12 @@ class ClusterSimulationTest {
       value = {
         "1 | shows request .* twice",
         "22 | shows request .*, which a later one has seen and replaced",
-        "3 | wins over request .*, which has seen it",
-        "95 | shows .[xyz]. .*, which a later request removed or replaced"
+        "93 | wins over request .*, which has seen it",
+        "149 | shows .[xyz]. .*, which a later request removed or replaced"
       })
   void detectsEachEffectOfUnrelatedCopies(long firstSeed, String violation) {
-    assertDetected(PlantedFault.EACH_COPY_HAS_ITS_OWN_IDENTITY, firstSeed, "I8: .*" + violation);
+    assertDetected(
+        HISTORIES, PlantedFault.EACH_COPY_HAS_ITS_OWN_IDENTITY, firstSeed, "I8: .*" + violation);
   }
 
   private static Totals runHistories(int seeds) {
@@ -182,12 +187,5 @@ class ClusterSimulationTest {
       totals.add(verdict);
     }
     return totals;
-  }
-
-  private static void assertDetected(PlantedFault fault, long first, String pattern) {
-    boolean isDetected =
-        LongStream.range(first, first + MAX_SEARCH)
-            .anyMatch(seed -> HISTORIES.run(seed, fault).violation().orElse("").matches(pattern));
-    assertThat(isDetected).as("%s is detected as %s", fault, pattern).isTrue();
   }
 }
