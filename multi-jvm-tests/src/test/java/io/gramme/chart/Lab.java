@@ -13,6 +13,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,31 +31,44 @@ final class Lab {
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-  record Result(int exit, String text) {}
+  /** The streams are separate, because kubectl logs errors of its own also when it succeeds. */
+  record Result(int exit, String output, String errors) {
+    String text() {
+      return output + "\n" + errors;
+    }
+  }
 
   /** A pod to which a Service sends requests. */
   record Target(String service, String pod, String address) {}
 
   private Lab() {}
 
-  /** Runs a line of the shell, which must succeed, and returns its output. */
+  /** Runs a line of the shell, which must succeed, and returns its standard output. */
   static String run(String line) {
     Result result = attempt(line);
     assertThat(result.exit()).as("%s%n%s", line, result.text()).isZero();
-    return result.text();
+    return result.output();
   }
 
   static Result attempt(String line) {
     try {
+      Path errors = Files.createTempFile(FOLDER, "command", ".err");
       Process process =
           new ProcessBuilder("timeout", "900", "bash", "-eo", "pipefail", "-c", line)
-              .redirectErrorStream(true)
+              .redirectError(errors.toFile())
               .start();
-      String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      return new Result(process.onExit().join().exitValue(), text.strip());
+      String output = textOf(process.getInputStream().readAllBytes());
+      int exit = process.onExit().join().exitValue();
+      Result result = new Result(exit, output, textOf(Files.readAllBytes(errors)));
+      Files.delete(errors);
+      return result;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static String textOf(byte[] bytes) {
+    return new String(bytes, StandardCharsets.UTF_8).strip();
   }
 
   static void until(String what, Callable<Boolean> condition) {
