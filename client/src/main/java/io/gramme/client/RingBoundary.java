@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.message.BasicHeader;
 
@@ -25,6 +26,7 @@ final class RingBoundary implements Transport {
   private static final String HEADER = "X-Gramme-Recipient";
   private static final PreparedRequest PING = PreparedRequest.get("/ping", List.of(), 64 << 10);
   private static final int MAX_PROBES = 3;
+  private static final int MAX_DISKS = 16;
 
   /** What the requests to one address name. */
   private record Target(Optional<Header> header, boolean mustConfirm) {
@@ -76,16 +78,30 @@ final class RingBoundary implements Transport {
     return failure.getCause() instanceof WrongNodeException;
   }
 
-  /** Whether both are one ring. The identity that an upgraded ring gains can change once. */
-  static boolean shareDisk(RingView one, RingView other) {
-    return !Collections.disjoint(directoriesOf(one), directoriesOf(other));
-  }
-
-  private static List<String> directoriesOf(RingView ring) {
-    return ring.recipients().values().stream()
+  /**
+   * Whether a node has the disk of a member, so that only the identity of the ring has changed.
+   * That happens once after an upgrade or a restore. The node must confirm the disk, because a
+   * restored ring lists the disks of its original until its nodes have met.
+   */
+  boolean hasDiskOf(RingView ring, Endpoint node) {
+    Map<Endpoint, String> members = ring.recipients();
+    Stream<String> recipients =
+        members.containsKey(node) ? Stream.of(members.get(node)) : members.values().stream();
+    return recipients
         .map(recipient -> recipient.substring(recipient.indexOf('/') + 1))
         .filter(directory -> !directory.isEmpty())
-        .toList();
+        .limit(MAX_DISKS)
+        .anyMatch(directory -> hasDisk(node, directory));
+  }
+
+  private boolean hasDisk(Endpoint node, String directory) {
+    PreparedRequest ping = Target.of("/" + directory, true).named(PING);
+    try {
+      Deadline deadline = Deadline.in(settings.timeouts().attempt());
+      return transport.send(node, ping, deadline).header(HEADER).isPresent();
+    } catch (IOException | RuntimeException e) {
+      return false;
+    }
   }
 
   private Map<Endpoint, Target> targetsOf(Map<Endpoint, String> members) {

@@ -3,6 +3,7 @@ package io.gramme.client;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -128,7 +129,8 @@ final class RingRefresher {
 
   /**
    * Asks the nodes in turn until one returns the ring. If none does, the client accepts another
-   * identity in two cases: all seeds lead to it, or it has the disk of a known member.
+   * identity in three cases: all seeds lead to it, it has taken the place of the known ring, or a
+   * node still has the disk of a known member.
    */
   private RingView read(List<Endpoint> nodes) {
     List<Endpoint> foreign = new ArrayList<>();
@@ -137,13 +139,34 @@ final class RingRefresher {
       if (!found.isUnknown()) return adopt(found);
     }
     List<Endpoint> seeds = nodes.stream().filter(settings.seeds()::contains).toList();
+    List<Endpoint> members = nodes.stream().filter(view.recipients()::containsKey).toList();
+    // A client without routes reaches its members through the seeds.
+    List<Endpoint> places = view.isUnknown() ? seeds : members;
     boolean isNamed = foreign.containsAll(seeds);
     for (Endpoint node : isNamed ? seeds : foreign) {
       RingView found = read(node, transport, () -> {});
-      if (!found.isUnknown() && (isNamed || RingBoundary.shareDisk(view, found)))
-        return adopt(found);
+      if (found.isUnknown()) continue;
+      if (isNamed
+          || seeds.contains(node) && hasTakenPlace(found, places, foreign)
+          || boundary.hasDiskOf(view, node)) return adopt(found);
     }
     return view;
+  }
+
+  /**
+   * Whether a ring is a restore in place: the known ring has lost most of its addresses, and the
+   * other ring has some of them. If it has lost only half, the other ring must have all.
+   *
+   * @param places the addresses at which the client has looked for the known ring
+   * @param foreign those at which another node has responded. A silent address proves nothing
+   */
+  private boolean hasTakenPlace(RingView found, List<Endpoint> places, List<Endpoint> foreign) {
+    long lost = places.stream().filter(foreign::contains).count();
+    Set<Endpoint> known = view.recipients().keySet();
+    Set<Endpoint> others = found.recipients().keySet();
+    return 2 * lost > places.size()
+        ? !Collections.disjoint(known, others)
+        : 2 * lost == places.size() && others.containsAll(known);
   }
 
   private RingView read(Endpoint node, Transport through, Runnable onRejection) {

@@ -248,6 +248,75 @@ class ClientDrivenTest {
     }
   }
 
+  @Test
+  void followsRestoreInPlaceWhileOneSeedRefusesConnections() {
+    try (GrammeClient client = clientOfRing(ann, bob, cat, ann)) {
+      ann.close();
+      restore("restored", ann, bob, cat);
+      bob.setRing(ring(1, 3, ann, bob, cat, bob));
+      assertThat(client.refreshRing().join()).isEqualTo(1);
+
+      bob.close();
+      cat.identity = "with-founders/restored";
+      cat.setRing(ring(2, 3, ann, bob, cat, bob));
+      assertThat(client.refreshRing().join()).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void followsRestoreOfTwoMembersWhileOneSeedIsSilent() {
+    try (GrammeClient client = clientOfRing(ann, bob)) {
+      ann.isSilent = true;
+      restore("restored", ann, bob);
+      bob.setRing(ring(1, 3, ann, bob));
+      assertThat(client.refreshRing().join()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void staysWhenAnotherRingHasAddressOfOneSeedAndMembersAreAway() {
+    try (GrammeClient three = clientOfRing(ann, bob, cat, ann);
+        GrammeClient two = clientOfRing(ann, bob)) {
+      ann.close();
+      cat.close();
+      restore("trial", bob);
+      bob.setRing(ring(1, 3, bob, seed));
+      assertThat(two.refreshRing().join()).isEqualTo(7);
+      // A restored node lists the addresses and disks of its original until it meets the others.
+      bob.setRing(ring(1, 3, ann, bob, cat, ann));
+      assertThat(three.refreshRing().join()).isEqualTo(7);
+    }
+  }
+
+  @Test
+  void staysWhenSeedOutsideItsRingLeadsToTrialRestore() {
+    ann.setRing(ring(7, 3, ann));
+    try (GrammeClient client =
+        GrammeClient.connect(ClientSettings.of(ann.address(), bob.address(), cat.address()))) {
+      client.refreshRing().join();
+      ann.close();
+      restore("trial", bob, cat);
+      bob.setRing(ring(1, 3, ann, bob, cat, ann));
+      assertThat(client.refreshRing().join()).isEqualTo(7);
+    }
+  }
+
+  /** A client with the seeds ann and bob, which knows epoch 7 of a ring. */
+  private GrammeClient clientOfRing(FakeNode... owners) {
+    for (FakeNode each : owners) each.setRing(ring(7, 3, owners));
+    Duration second = Duration.ofSeconds(1);
+    GrammeClient client =
+        GrammeClient.connect(
+            ClientSettings.of(ann.address(), bob.address())
+                .with(new Timeouts(second, second, second.multipliedBy(10))));
+    await().until(() -> client.refreshRing().join() == 7);
+    return client;
+  }
+
+  private static void restore(String ring, FakeNode... nodes) {
+    for (FakeNode each : nodes) each.identity = ring + "/" + ring;
+  }
+
   private static void readKeys(GrammeClient client) {
     client.refreshRing().join();
     for (int i = 0; i < 20; i++) client.bucket("notes", Codec.text()).get("k" + i);

@@ -71,6 +71,9 @@ final class FakeNode implements AutoCloseable {
   /** Its ring and directory; empty for a version that ignores recipients. */
   volatile String identity = "ring/first";
 
+  /** Whether it accepts requests and never responds. */
+  volatile boolean isSilent;
+
   private final HttpServer server;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   final List<Asked> asked = new CopyOnWriteArrayList<>();
@@ -150,12 +153,13 @@ final class FakeNode implements AutoCloseable {
   }
 
   private void serve(HttpExchange exchange) throws IOException {
+    if (isSilent) return;
     try (exchange) {
       String path = exchange.getRequestURI().toString();
       String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
       String recipient = exchange.getRequestHeaders().getFirst(RECIPIENT);
       boolean checks = recipient != null && !identity.isEmpty();
-      if (checks && !identity.startsWith(recipient)) {
+      if (checks && !isNamedBy(recipient)) {
         send(exchange, Answer.of(421, "").with("X-Gramme-Reason", "wrong_recipient"));
         return;
       }
@@ -176,6 +180,12 @@ final class FakeNode implements AutoCloseable {
       asked.add(mine);
       send(exchange, answer.apply(mine));
     }
+  }
+
+  private boolean isNamedBy(String recipient) {
+    return recipient.startsWith("/")
+        ? identity.endsWith(recipient)
+        : identity.startsWith(recipient);
   }
 
   private static String peer(SSLSession session) {
