@@ -388,9 +388,10 @@ final class ActorFactory {
             long bytes = dependencies.directory().store(partition).bytes();
             if (bytes > 0) stored.put(partition, bytes);
           }
+          long free = dependencies.settings().dataDirectory().toFile().getUsableSpace();
           return new StorageReport(
               stored,
-              dependencies.settings().dataDirectory().toFile().getUsableSpace(),
+              Math.max(0, free - dependencies.directory().minFreeBytes()),
               dependencies.view().transfers().bytesPerSecond());
         },
         blocking);

@@ -6,6 +6,7 @@ import io.gramme.core.model.JournalError;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.RingVersion;
+import io.gramme.core.ring.plan.TakeBack;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
@@ -13,7 +14,8 @@ import java.util.Set;
 
 /**
  * The member that stores each unforced commit first. It accepts one successor of each ring version,
- * so no concurrent commit supersedes a version that has served clients.
+ * so no concurrent commit supersedes a version that has served clients. The node of a {@link
+ * TakeBack} is its arbiter.
  */
 record Arbiter(NodeId node) {
   /** A later proposal could take effect after its operator has seen a failure. */
@@ -47,6 +49,11 @@ record Arbiter(NodeId node) {
           "the plan is outdated, because "
               + node
               + " has another version of the ring: check the current plan, then commit it");
+    if (new TakeBack(node).isOutdated(state.ring().orElseThrow(), version))
+      return Optional.of(
+          "the plan is outdated, because the transfers to "
+              + node
+              + " have continued: check the current plan, then commit it");
     if (!(state.addresses().checkIdentity(proposal.from()) instanceof AddressBook.Accepted))
       return Optional.of(this + " has not accepted this node: commit at " + node);
     return nowMillis > proposal.deadlineMillis()

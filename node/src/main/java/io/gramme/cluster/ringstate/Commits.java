@@ -112,8 +112,10 @@ final class Commits {
             built.commit().plan(),
             built.commit().force(),
             dependencies.wallMillis().getAsLong());
+    Set<NodeId> candidates =
+        built.plan().takeBack().map(it -> Set.of(it.node())).orElse(built.answering());
     Optional<Arbiter> other =
-        Arbiter.of(state, built.answering())
+        Arbiter.of(state, candidates)
             .filter(it -> !built.commit().force() && !it.node().equals(dependencies.self().id()));
     return other.isPresent() && decision instanceof RingRules.Accept accept
         ? propose(other.get(), accept.delta(), built.commit().replyTo())

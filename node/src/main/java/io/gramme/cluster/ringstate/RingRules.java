@@ -172,7 +172,8 @@ record RingRules(NodeDescriptor self) {
       RingState state, MembershipPlan plan, RingId checked, boolean force, long nowMillis) {
     boolean isCurrent =
         state.ring().filter(ring -> ring.version().equals(plan.current())).isPresent()
-            && state.staged().inOrder().equals(plan.staged());
+            && state.staged().inOrder().equals(plan.staged())
+            && (force || !hasOwnTransferEnded(state, plan));
     if (!isCurrent || !plan.id().equals(checked))
       return Refuse.because(
           "plan " + checked + " is outdated: check the current plan, then commit it");
@@ -181,6 +182,14 @@ record RingRules(NodeDescriptor self) {
     RingVersion version = plan.commit(self.id(), nowMillis, force);
     // A member with unknown features would stop renewals and sorted sets at the receiver.
     return new Accept(RingDelta.about(state.root()).with(version).with(state.support()));
+  }
+
+  /** The check of the {@link Arbiter}, for a commit at the node of a take-back. */
+  private boolean hasOwnTransferEnded(RingState state, MembershipPlan plan) {
+    return plan.takeBack()
+        .filter(it -> it.node().equals(self.id()))
+        .filter(it -> it.isOutdated(state.ring().orElseThrow(), plan.target()))
+        .isPresent();
   }
 
   /** Sets a transfer mark. A merge ignores it if {@code of} is not the current version. */

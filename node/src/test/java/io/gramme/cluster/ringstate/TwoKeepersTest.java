@@ -23,6 +23,7 @@ import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingVersion;
 import io.gramme.core.ring.TransferMark;
 import io.gramme.core.ring.plan.Change;
 import io.gramme.core.ring.plan.MembershipPlan;
@@ -40,6 +41,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two nodes outside a Pekko cluster, which communicate over TCP. */
 @Tag("cluster")
@@ -83,9 +86,45 @@ class TwoKeepersTest {
     assertThat(bob.state.digest().version()).isEqualTo(ring);
   }
 
-  /** Only the keepers know their peers, so no gossip runs. */
+  /** Ann is the lowest member, but only bob knows whether his transfers have ended. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void takesJoinBackUnlessNewNodeCompletesTransferAfterItsReport(boolean isAtBob) {
+    RingState alone = Nodes.founded(ANN);
+    Ring first = alone.ring().orElseThrow();
+    RingVersion joined =
+        first.version().next(ANN, 1, List.of(Member.of(ANN), Member.of(BOB)), first.marks());
+    AddressBook address = AddressBook.EMPTY.with(BOB, descriptor(BOB, 1).address());
+    adopt(alone.merge(RingDelta.about(alone.root()).with(joined).with(address)));
+    Host planner = isAtBob ? bob : ann;
+    RingId plan = planner.plan(new Change.Leave(BOB));
+    ann.reports = bob.reports = new CompletableFuture<>();
+    int asked = ann.reportsAsked.get() + bob.reportsAsked.get();
+    planner.commit(plan);
+    Awaitility.await().until(() -> ann.reportsAsked.get() + bob.reportsAsked.get() == asked + 2);
+    bob.keeper.tell(new PublishMark(joined.id(), 0, TransferMark.COMPLETE));
+    Awaitility.await().until(() -> !bob.state.ring().orElseThrow().marks().isEmpty());
+    ann.reports.complete(StorageReport.NONE);
+    assertThat(planner.client.expectMessageClass(RingProtocol.Refused.class).reasons())
+        .singleElement()
+        .asString()
+        .contains("outdated");
+
+    ann.keeper.tell(
+        new RingProtocol.Adopt(RingSnapshot.of(bob.state).toBytes(), ann.client.getRef()));
+    ann.client.expectMessageClass(RingAdopted.class);
+    planner.commit(plan);
+    planner.client.expectMessageClass(RingAdopted.class);
+    assertThat(bob.state.ring().orElseThrow().isLeaving(BOB)).isTrue();
+  }
+
   private void found(NodeId... members) {
-    byte[] snapshot = RingSnapshot.of(Nodes.founded(members)).toBytes();
+    adopt(Nodes.founded(members));
+  }
+
+  /** Only the keepers know their peers, so no gossip runs. */
+  private void adopt(RingState state) {
+    byte[] snapshot = RingSnapshot.of(state).toBytes();
     for (Host host : List.of(ann, bob)) {
       host.keeper.tell(new RingKeeper.PeersChanged((host == ann ? bob : ann).asPeer()));
       host.keeper.tell(new RingProtocol.Adopt(snapshot, host.client.getRef()));

@@ -15,10 +15,12 @@ import java.util.Set;
  * receives it from a replica that leaves the first N.
  *
  * @param moves in the order of partitions
- * @param in the bytes that each node receives; no entry for 0
+ * @param in the bytes that each node receives; an entry for each node with a new replica
  * @param out the bytes that each node sends; no entry for 0
+ * @param released the bytes that each node deletes when their partitions have settled
  */
-record DataMovement(List<Move> moves, Map<NodeId, Long> in, Map<NodeId, Long> out) {
+record DataMovement(
+    List<Move> moves, Map<NodeId, Long> in, Map<NodeId, Long> out, Map<NodeId, Long> released) {
 
   /** The movement from a version's previous layouts to its current one. */
   static DataMovement of(RingVersion target, PlanInputs inputs) {
@@ -26,12 +28,14 @@ record DataMovement(List<Move> moves, Map<NodeId, Long> in, Map<NodeId, Long> ou
     List<Move> moves = new ArrayList<>();
     Map<NodeId, Long> in = new HashMap<>();
     Map<NodeId, Long> out = new HashMap<>();
+    Map<NodeId, Long> released = new HashMap<>();
     for (int p = 0; p < target.partitions(); p++) {
       if (!lists.moves(p)) continue;
       ReplicaSetChange change = lists.change(p);
       long bytes = inputs.bytesOf(p);
       List<NodeId> leaving = without(change.origin(), change.target());
       List<NodeId> arriving = without(change.target(), change.origin());
+      for (NodeId node : leaving) released.merge(node, bytes, Long::sum);
       for (int i = 0; i < arriving.size(); i++) {
         NodeId from = i < leaving.size() ? leaving.get(i) : change.origin().get(0);
         moves.add(new Move(p, from, arriving.get(i), bytes));
@@ -39,7 +43,8 @@ record DataMovement(List<Move> moves, Map<NodeId, Long> in, Map<NodeId, Long> ou
         out.merge(sender(from, change, target.removed()), bytes, Long::sum);
       }
     }
-    return new DataMovement(List.copyOf(moves), Map.copyOf(in), Map.copyOf(out));
+    return new DataMovement(
+        List.copyOf(moves), Map.copyOf(in), Map.copyOf(out), Map.copyOf(released));
   }
 
   private static List<NodeId> without(List<NodeId> some, List<NodeId> others) {
@@ -58,6 +63,10 @@ record DataMovement(List<Move> moves, Map<NodeId, Long> in, Map<NodeId, Long> ou
 
   long out(NodeId node) {
     return out.getOrDefault(node, 0L);
+  }
+
+  long released(NodeId node) {
+    return released.getOrDefault(node, 0L);
   }
 
   /** The number of seconds until the node with the most traffic has finished. */

@@ -13,13 +13,17 @@ import io.gramme.core.ring.plan.Change.Replace;
 import io.gramme.core.ring.plan.Change.Zone;
 import io.gramme.core.ring.plan.PlanProblem.Kind;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * Applies staged changes to a membership, one by one. It skips an invalid change and adds a {@link
@@ -61,13 +65,46 @@ final class MembershipBuilder implements Change.Visitor {
         all.add(
             member.id()
                 + " stores no partition, so its leave does not wait for its hints, and the ring can refuse them later. Make sure that it has none");
+    lostZones().ifPresent(all::add);
+    boolean hasZones = !zonesOf(members.values()).isEmpty();
+    for (Member member : members.values())
+      if (hasZones && member.zone().isEmpty() && !now.isMember(member.id()))
+        all.add(
+            member.id()
+                + " has no zone, unlike other members, and so counts as outside their zones: set its gramme.node.zone, restart it, and stage the change again");
     return all;
   }
 
   private boolean leavesWithoutTransfer(NodeId node) {
     return !members.containsKey(node)
         && !removed.contains(node)
-        && now.votingPartitionsOf(node).isEmpty();
+        && IntStream.range(0, now.partitions())
+            .noneMatch(p -> now.groups(p, now.version().replicas()).get(0).contains(node));
+  }
+
+  /** A zone that only changes its name is not given up. */
+  private Optional<String> lostZones() {
+    Set<String> lost = zonesOf(now.version().members());
+    Set<String> left = zonesOf(members.values());
+    if (left.size() >= lost.size()) return Optional.empty();
+    lost.removeAll(left);
+    return Optional.of(
+        "the ring gives up %s %s, and then has %d %s for %d replicas%s"
+            .formatted(
+                lost.size() == 1 ? "zone" : "the zones",
+                String.join(", ", lost),
+                left.size(),
+                left.size() == 1 ? "zone" : "zones",
+                now.version().replicas(),
+                left.size() < now.version().replicas()
+                    ? ": the loss of one zone can affect several replicas of a key"
+                    : ""));
+  }
+
+  private static Set<String> zonesOf(Collection<Member> some) {
+    Set<String> zones = new TreeSet<>();
+    for (Member member : some) if (!member.zone().isEmpty()) zones.add(member.zone());
+    return zones;
   }
 
   @Override
@@ -92,7 +129,11 @@ final class MembershipBuilder implements Change.Visitor {
       rejectMember(by, "it cannot replace " + old + "; let " + old + " leave instead");
       return;
     }
-    members.remove(old);
+    int capacity = members.remove(old).capacity();
+    if (capacity != replace.by().capacity())
+      warnings.add(
+          "%s has a capacity of %d percent, and %s had %d: the shares of the members can change"
+              .formatted(by, replace.by().capacity(), old, capacity));
     admit(replace.by());
     successors.replaceAll((gone, successor) -> successor.equals(old) ? by : successor);
     successors.put(old, by);

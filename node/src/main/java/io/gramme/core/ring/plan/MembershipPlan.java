@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -33,6 +34,7 @@ import java.util.TreeSet;
  * @param violations the placement rules that the target breaks, avoidably or not
  * @param problems the reasons not to commit the plan; empty if there are none
  * @param warnings risks that do not prevent a commit
+ * @param takeBack present if the plan may overtake the unfinished transfers
  */
 public record MembershipPlan(
     RingId id,
@@ -44,7 +46,8 @@ public record MembershipPlan(
     long etaSeconds,
     List<PlacementViolation> violations,
     List<PlanProblem> problems,
-    List<String> warnings) {
+    List<String> warnings,
+    Optional<TakeBack> takeBack) {
 
   /** The previous layouts that only removals may use, so that a lost node always has a way out. */
   private static final int LAYOUTS_FOR_REMOVALS = 4;
@@ -81,7 +84,10 @@ public record MembershipPlan(
     Set<NodeId> lost = new TreeSet<>(target.removed());
     lost.addAll(builder.newMembership().removed());
     DataMovement movement = DataMovement.of(hasTarget ? target : version.withoutMoves(), inputs);
-    if (hasTarget) problems.addAll(new PlanChecks(now, target, lost, movement, inputs).all());
+    Optional<TakeBack> takeBack = TakeBack.of(now, staged, inputs);
+    if (hasTarget)
+      problems.addAll(
+          new PlanChecks(now, target, lost, movement, inputs, takeBack.isPresent()).all());
     return new MembershipPlan(
         id(version, target),
         version,
@@ -92,7 +98,8 @@ public record MembershipPlan(
         movement.seconds(inputs.rate()),
         target.violations(),
         problems,
-        builder.warnings());
+        builder.warnings(),
+        takeBack);
   }
 
   /** Whether a problem makes a next version impossible. */
@@ -175,7 +182,17 @@ public record MembershipPlan(
     List<PlanProblem> all = new ArrayList<>(problems);
     all.addAll(more);
     return new MembershipPlan(
-        id, current, target, staged, moves, balances, etaSeconds, violations, all, warnings);
+        id,
+        current,
+        target,
+        staged,
+        moves,
+        balances,
+        etaSeconds,
+        violations,
+        all,
+        warnings,
+        takeBack);
   }
 
   /** This plan with a further warning, which precedes the others. */
@@ -183,7 +200,17 @@ public record MembershipPlan(
     List<String> all = new ArrayList<>(warnings);
     all.add(0, warning);
     return new MembershipPlan(
-        id, current, target, staged, moves, balances, etaSeconds, violations, problems, all);
+        id,
+        current,
+        target,
+        staged,
+        moves,
+        balances,
+        etaSeconds,
+        violations,
+        problems,
+        all,
+        takeBack);
   }
 
   /** The risks of a forced commit, and the reasons why some problems cannot be forced. */

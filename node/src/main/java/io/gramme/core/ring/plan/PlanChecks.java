@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * Checks a plan for problems that an operator can override.
@@ -21,9 +22,15 @@ import java.util.TreeSet;
  * @param lost the nodes that this change or an unfinished one removes without a transfer
  * @param movement the data that would move
  * @param inputs the reports of the nodes
+ * @param isTakeBack whether the plan may overtake unfinished transfers, as a {@link TakeBack}
  */
 record PlanChecks(
-    Ring now, RingVersion target, Set<NodeId> lost, DataMovement movement, PlanInputs inputs) {
+    Ring now,
+    RingVersion target,
+    Set<NodeId> lost,
+    DataMovement movement,
+    PlanInputs inputs,
+    boolean isTakeBack) {
 
   /** The highest number of partitions that a message lists. */
   private static final int MAX_NAMED = 8;
@@ -102,16 +109,14 @@ record PlanChecks(
 
   private static PlanProblem unreachableJoiner(NodeId node) {
     return new PlanProblem(
-        Kind.UNREACHABLE,
+        Kind.NEWCOMER_UNREACHABLE,
         node + " is to join, but does not answer: start it first, or clear the staged changes",
         "partitions that " + node + " gains do not settle until it starts");
   }
 
   private void stillMoving(List<PlanProblem> all) {
-    List<Integer> movingPartitions = new ArrayList<>();
-    for (int p = 0; p < now.partitions(); p++)
-      if (now.stage(p) != Stage.SETTLED) movingPartitions.add(p);
-    if (!movingPartitions.isEmpty()) {
+    List<Integer> movingPartitions = unsettled(now);
+    if (!movingPartitions.isEmpty() && !isTakeBack) {
       all.add(
           stillMoving(
               named(movingPartitions, "partition") + " of the last change have not settled"));
@@ -123,10 +128,18 @@ record PlanChecks(
         .forEach(
             (node, report) -> {
               boolean isSameRing = report.ring().equals(now.id());
-              if (isSameRing && !now.with(report.marks()).isSettled()) outdated.add(node);
+              if (isSameRing && !unsettled(now.with(report.marks())).equals(movingPartitions))
+                outdated.add(node);
             });
     if (!outdated.isEmpty())
       all.add(stillMoving(outdated + " have not received the end of the last change"));
+  }
+
+  private static List<Integer> unsettled(Ring ring) {
+    return IntStream.range(0, ring.partitions())
+        .filter(p -> ring.stage(p) != Stage.SETTLED)
+        .boxed()
+        .toList();
   }
 
   private static PlanProblem stillMoving(String what) {
@@ -150,16 +163,22 @@ record PlanChecks(
     long bytes = movement.in(node);
     long needed = bytes + bytes / 5;
     long free = inputs.freeBytes(node);
-    if (bytes == 0 || free >= needed) return;
+    // The size of a partition can omit its latest writes, so a node without room never fits.
+    if (!movement.in().containsKey(node) || free >= Math.max(1, needed)) return;
+    // A lower capacity can give a member a few other partitions, for which its old ones make room.
+    if (movement.released(node) > needed) return;
+    String lack =
+        free <= 0
+            ? "partitions, but its disk is full"
+            : "%s and needs a fifth more, but its disk has room for only %s"
+                .formatted(mebibytes(bytes), mebibytes(free));
     all.add(
         new PlanProblem(
             Kind.DISK,
             node
                 + " receives "
-                + mebibytes(bytes)
-                + " and needs a fifth more, but its disk has only "
-                + mebibytes(free)
-                + " free: free some space, or lower its capacity",
+                + lack
+                + ", counting gramme.storage.min-free-bytes: free some space, or lower its capacity",
             "the disk of "
                 + node
                 + " becomes full: it rejects writes, and partitions that move there do not"

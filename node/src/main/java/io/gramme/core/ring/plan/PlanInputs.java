@@ -26,7 +26,8 @@ public record PlanInputs(SortedMap<NodeId, Report> reports, double bytesPerSecon
    * @param epoch of that version; 0 if there is none
    * @param marks the transfer marks that the node has received
    * @param storedBytes the stored bytes of each partition
-   * @param freeBytes the free space of its disk; {@link Long#MAX_VALUE} if unknown
+   * @param freeBytes the space that it can fill before it rejects writes; {@link Long#MAX_VALUE} if
+   *     unknown
    */
   public record Report(
       RingId ring,
@@ -59,7 +60,7 @@ public record PlanInputs(SortedMap<NodeId, Report> reports, double bytesPerSecon
         .orElse(0);
   }
 
-  /** The free space of a node's disk; {@link Long#MAX_VALUE} if unknown. */
+  /** The space that a node can fill; {@link Long#MAX_VALUE} if unknown. */
   long freeBytes(NodeId node) {
     return reports.containsKey(node) ? reports.get(node).freeBytes() : Long.MAX_VALUE;
   }

@@ -25,6 +25,8 @@ public record PlanProblem(Kind kind, String message, String risk) {
     TOO_MANY_UNDER_WAY(false),
     /** A participant does not answer. */
     UNREACHABLE(true),
+    /** A node that is to join or to replace another does not answer. */
+    NEWCOMER_UNREACHABLE(true),
     /** A participant uses another ring version. */
     OTHER_RING(true),
     /** Partitions are still moving. */

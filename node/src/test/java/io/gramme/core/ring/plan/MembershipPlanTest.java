@@ -36,6 +36,7 @@ class MembershipPlanTest {
   private static final NodeId EVE = new NodeId("eve");
   private static final NodeId FAY = new NodeId("fay");
   private static final NodeId GUS = new NodeId("gus");
+  private static final NodeId HAL = new NodeId("hal");
   private static final long MIB = 1 << 20;
 
   private static final Ring RING =
@@ -207,7 +208,7 @@ class MembershipPlanTest {
   @Test
   void reportsUnreachableJoiningNode() {
     MembershipPlan plan = plan(all(RING), new Join(Member.of(GUS)));
-    assertThat(kinds(plan)).containsExactly(Kind.UNREACHABLE);
+    assertThat(kinds(plan)).containsExactly(Kind.NEWCOMER_UNREACHABLE);
     assertThat(plan.problems().get(0).message())
         .isEqualTo(
             "gus is to join, but does not answer: start it first, or clear the staged changes");
@@ -281,6 +282,96 @@ class MembershipPlanTest {
     assertThat(kinds(plan)).containsExactly(Kind.DISK);
     assertThat(plan.problems().get(0).message())
         .startsWith("gus receives " + in / MIB + " MiB and needs a fifth more");
+  }
+
+  @Test
+  void reportsNodeWithoutRoomAlsoIfItsPartitionsAreEmpty() {
+    Report empty = new Report(RING.id(), 1, RING.marks(), new TreeMap<>(), MIB);
+    SortedMap<NodeId, Report> reports = new TreeMap<>(Map.of(GUS, joiningNode(0)));
+    RING.participants().forEach(node -> reports.put(node, empty));
+
+    assertThat(kinds(plan(new PlanInputs(reports, 0), new Join(Member.of(GUS)))))
+        .containsExactly(Kind.DISK);
+  }
+
+  @Test
+  void acceptsLowerCapacityOfFullMemberThatGivesUpMoreThanItReceives() {
+    Ring ring = Ring.of(RingVersion.first(Memberships.of("ann", "bob", "cat", "dan"), 64, 3));
+    Report full = new Report(ring.id(), 1, ring.marks(), new TreeMap<>(), 0);
+    PlanInputs inputs = with(all(ring), BOB, full);
+
+    MembershipPlan plan = MembershipPlan.of(ring, List.of(new Capacity(BOB, 50)), inputs);
+
+    assertThat(plan.balances().get(1).bytesIn()).isPositive();
+    assertThat(kinds(plan)).isEmpty();
+    assertThat(kinds(MembershipPlan.of(ring, List.of(new Leave(DAN)), inputs)))
+        .containsExactly(Kind.DISK);
+  }
+
+  @Test
+  void takesBackChangeWhoseTransfersAllWaitForOneNode() {
+    Ring joining = stuckAt(GUS, new Join(Member.of(GUS)));
+    Ring growing = stuckAt(FAY, new Capacity(FAY, 150));
+
+    assertThat(kinds(planOf(joining, new Leave(GUS)))).isEmpty();
+    assertThat(kinds(planOf(joining, new Replace(GUS, Member.of(HAL))))).isEmpty();
+    assertThat(kinds(planOf(growing, new Capacity(FAY, 100)))).isEmpty();
+    assertThat(planOf(joining, new Leave(GUS)).warnings())
+        .anyMatch(it -> it.contains("does not wait for its hints"));
+  }
+
+  @Test
+  void takesNothingBackWhileAnyPartitionCanSettleWithoutThatNode() {
+    Ring both = stuckAt(GUS, new Join(Member.of(GUS)), new Join(Member.of(HAL)));
+    Ring joining = stuckAt(GUS, new Join(Member.of(GUS)));
+    Change leave = new Leave(GUS);
+
+    assertThat(kinds(planOf(Ring.of(both.version()), leave))).containsExactly(Kind.STILL_MOVING);
+    assertThat(kinds(planOf(joining, new Leave(FAY)))).containsExactly(Kind.STILL_MOVING);
+    assertThat(kinds(planOf(joining, new Capacity(GUS, 200)))).containsExactly(Kind.STILL_MOVING);
+    assertThat(kinds(planOf(joining, leave, new Leave(FAY)))).containsExactly(Kind.STILL_MOVING);
+    assertThat(kinds(MembershipPlan.of(joining, List.of(leave), without(all(joining), GUS))))
+        .contains(Kind.STILL_MOVING);
+    Report behind = all(Ring.of(both.version())).reports().get(BOB);
+    assertThat(MembershipPlan.of(both, List.of(leave), with(all(both), BOB, behind)).problems())
+        .singleElement()
+        .matches(it -> it.message().startsWith("[bob] have not received"));
+  }
+
+  @Test
+  void warnsOfZonesAndCapacityThatPlanGivesUp() {
+    List<Member> members =
+        List.of(new Member(ANN, 100, "a"), new Member(BOB, 100, "b"), new Member(CAT, 200, "c"));
+    Ring ring = Ring.of(RingVersion.first(members, 8, 3));
+
+    assertThat(planOf(ring, new Replace(CAT, new Member(HAL, 200, "c"))).warnings()).isEmpty();
+    assertThat(planOf(ring, new Zone(CAT, "renamed")).warnings()).isEmpty();
+    for (Change change : List.of(new Leave(CAT), new Zone(CAT, "b")))
+      assertThat(planOf(ring, change).warnings())
+          .singleElement()
+          .matches(it -> it.startsWith("the ring gives up zone c, and then has 2 zones"));
+    assertThat(planOf(ring, new Replace(CAT, Member.of(HAL))).warnings())
+        .satisfiesExactly(
+            it -> assertThat(it).startsWith("hal has a capacity of 100 percent, and cat had 200"),
+            it -> assertThat(it).startsWith("the ring gives up zone c"),
+            it -> assertThat(it).startsWith("hal has no zone, unlike other members"));
+  }
+
+  private static MembershipPlan planOf(Ring ring, Change... staged) {
+    PlanInputs inputs = ring.isMember(HAL) ? all(ring) : all(ring, HAL);
+    return MembershipPlan.of(ring, List.of(staged), inputs);
+  }
+
+  /** The ring after a change in which all nodes but one have done what they can. */
+  private static Ring stuckAt(NodeId node, Change... staged) {
+    Ring ring = Ring.of(plan(all(RING, GUS, HAL), staged).commit(ANN, 1, false));
+    TransferMarks marks = ring.marks();
+    for (int p = 0; p < ring.partitions(); p++) {
+      List<NodeId> gaining = ring.gaining(p);
+      TransferMark mark = gaining.contains(node) ? TransferMark.READY : TransferMark.COMPLETE;
+      for (NodeId each : gaining) if (!each.equals(node)) marks = marks.with(p, each, mark);
+    }
+    return ring.with(marks);
   }
 
   @Test
