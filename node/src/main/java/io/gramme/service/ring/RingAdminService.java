@@ -217,10 +217,13 @@ public final class RingAdminService implements RingAdmin {
 
   @Override
   public CompletionStage<AdminResult> plan() {
-    return keeper
-        .ask(RingProtocol.GetPlan::new)
+    return planned()
         .thenCombineAsync(
             checks(), (reply, checks) -> reply.result(outcome -> checks.document(planOf(outcome))));
+  }
+
+  private CompletionStage<RingKeeperClient.Reply> planned() {
+    return new PlanRequest(keeper, dependencies.view(), dependencies.seeds()).ask();
   }
 
   private CompletionStage<PlanChecks> checks() {
@@ -244,8 +247,7 @@ public final class RingAdminService implements RingAdmin {
   public CompletionStage<AdminResult> commit(String plan, boolean force) {
     RingId id = new RingId(plan);
     if (force) return commit(id, true);
-    return keeper
-        .ask(RingProtocol.GetPlan::new)
+    return planned()
         .thenCombineAsync(
             checks(),
             (reply, checks) ->

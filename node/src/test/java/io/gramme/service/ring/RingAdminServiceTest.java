@@ -10,7 +10,10 @@ import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.liveness.FormatVersions;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.Peers;
+import io.gramme.cluster.ringstate.AddressBook;
+import io.gramme.cluster.ringstate.RingDelta;
 import io.gramme.cluster.ringstate.RingProtocol;
+import io.gramme.cluster.ringstate.RingState;
 import io.gramme.cluster.ringstate.SeedClient;
 import io.gramme.cluster.ringstate.StagedChanges;
 import io.gramme.config.NodeSettings.NewRingSettings;
@@ -293,6 +296,44 @@ class RingAdminServiceTest {
     assertThat(shown.id()).isEqualTo(PLAN.hex());
     assertThatThrownBy(() -> service.commit("no plan", false))
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void commitWaitsForNewNodeThatRunsButIsNotConnectedYet() {
+    Ring ring = Ring.of(RingVersion.first(List.of(ANN.member()), 16, 3));
+    view.publishState(
+        RingState.BLANK.merge(
+            RingDelta.about(ring.id())
+                .with(ring.version())
+                .with(
+                    StagedChanges.none(ring.id()).with(new Change.Join(BOB.member()), 1, ANN.id()))
+                .with(AddressBook.EMPTY.with(BOB.id(), BOB.address()))));
+    MembershipPlan early = planOfJoin(ring, ANN);
+
+    service.commit(early.id().hex(), false);
+    answerWith(early);
+    keeper.expectMessageClass(RingProtocol.Commit.class);
+
+    others.add(BOB);
+    service.commit(early.id().hex(), false);
+    answerWith(early);
+    answerWith(planOfJoin(ring, ANN, BOB));
+    keeper.expectMessageClass(RingProtocol.Commit.class);
+  }
+
+  private static MembershipPlan planOfJoin(Ring ring, NodeDescriptor... answering) {
+    var reports = new TreeMap<NodeId, PlanInputs.Report>();
+    for (NodeDescriptor node : answering)
+      reports.put(node.id(), new PlanInputs.Report(ring.id(), 1, ring.marks(), new TreeMap<>(), 1));
+    return MembershipPlan.of(
+        ring, List.of(new Change.Join(BOB.member())), new PlanInputs(reports, 0));
+  }
+
+  private void answerWith(MembershipPlan plan) {
+    keeper
+        .expectMessageClass(RingProtocol.GetPlan.class)
+        .replyTo()
+        .tell(new RingProtocol.Planned(plan));
   }
 
   @Test
