@@ -21,6 +21,9 @@ public final class KeyAttempts {
 
   private final Map<Long, Failure> open = new LinkedHashMap<>();
 
+  /** Such a refusal can end the pass before the other responses arrive. */
+  private boolean hasFaultOfNode;
+
   public void onSent(long request, Key key, NodeId to) {
     if (open.size() < MAX_OPEN) open.putIfAbsent(request, new Failure(key, to, false));
   }
@@ -29,12 +32,17 @@ public final class KeyAttempts {
     if (isRefusal(reply, Reason.RECORD_DAMAGED))
       open.computeIfPresent(
           reply.request(), (request, it) -> new Failure(it.key(), it.node(), true));
-    else if (!isRefusal(reply, Reason.DEADLINE_PASSED)) open.remove(reply.request());
+    else if (!isRefusal(reply, Reason.DEADLINE_PASSED)) {
+      hasFaultOfNode |= reply instanceof Refused;
+      open.remove(reply.request());
+    }
   }
 
   /** Ends the pass, and returns its failures in the order of their requests. */
   public List<Failure> end() {
-    List<Failure> failures = open.values().stream().distinct().toList();
+    List<Failure> failures =
+        open.values().stream().filter(it -> it.isDamaged() || !hasFaultOfNode).distinct().toList();
+    hasFaultOfNode = false;
     open.clear();
     return failures;
   }

@@ -46,6 +46,15 @@ class KeyAttemptsTest {
         .containsExactly(new Failure(CART, BOB, true));
   }
 
+  /** The first refusal ends a pass, before the responses for its other keys arrive. */
+  @Test
+  void namesNoOpenKeyOfPassThatHasMetFaultOfNode() {
+    for (int i = 0; i < 3; i++) pass(new Refused(2, BOB, Reason.DISK_FULL));
+    assertThat(failing.repeated()).isEmpty();
+    for (int i = 0; i < 3; i++) pass();
+    assertThat(failing.repeated()).hasSize(1);
+  }
+
   private void pass(Reply... replies) {
     attempts.onSent(1, CART, BOB);
     List.of(replies).forEach(attempts::onReply);

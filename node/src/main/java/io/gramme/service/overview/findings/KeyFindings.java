@@ -21,10 +21,18 @@ record KeyFindings(ClusterState cluster) {
     Map<String, List<Report>> byKey = new TreeMap<>();
     for (MemberState member : cluster.members())
       for (FailingKey key : member.report().failingKeys())
-        byKey
-            .computeIfAbsent(key.type() + "/" + key.path(), first -> new ArrayList<>())
-            .add(new Report(member.id(), key));
+        if (key.isDamaged() || !hasFault(member.id()) && !hasFault(key.node()))
+          byKey
+              .computeIfAbsent(key.type() + "/" + key.path(), first -> new ArrayList<>())
+              .add(new Report(member.id(), key));
     return byKey.values().stream().limit(MAX_PROBLEMS).map(this::problem).toList();
+  }
+
+  /** All keys fail at such a member, and it has a problem of its own. */
+  private boolean hasFault(String id) {
+    return cluster.members().stream()
+        .filter(member -> member.id().equals(id))
+        .anyMatch(member -> !member.isServing() || member.report().rejectsWrites());
   }
 
   private Problem problem(List<Report> reports) {

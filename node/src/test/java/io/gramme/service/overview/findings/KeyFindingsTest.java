@@ -32,6 +32,20 @@ class KeyFindingsTest {
     assertThat(problems.get(0).command()).endsWith("--encoded -- carts/a%2F1");
   }
 
+  @Test
+  void blamesNoKeyWhileMemberStoresNothingOrIsAway() {
+    for (MemberState bob :
+        List.of(
+            member("bob", Map.of("disk", Map.of("free_bytes", 1, "min_free_bytes", 2))),
+            member("bob", Map.of("write_fault", Map.of("kind", "stalled"))),
+            member("bob", MemberState.Condition.NOT_RESPONDING))) {
+      assertThat(new Findings(cluster(WHOLE, member("ann", failing("repair")), bob)).problems())
+          .extracting(Problem::kind)
+          .isNotEmpty()
+          .doesNotContain("key_failing");
+    }
+  }
+
   private static Map<String, Object> failing(String work) {
     return Map.of(
         "failing_keys",
