@@ -21,7 +21,11 @@ record MemberConfigReader(ConfigReader reader) {
             reader.text("node.zone"),
             zone -> new Member(new NodeId("any"), capacity, zone));
     return new NodeSettings.MemberSettings(
-        advertised(), reader.endpoints("seeds"), member.capacity(), member.zone());
+        advertised(),
+        reader.endpoints("seeds"),
+        member.capacity(),
+        reader.isOwn("node.capacity"),
+        member.zone());
   }
 
   /** The advertised address, or else the address at which the HTTP server listens. */

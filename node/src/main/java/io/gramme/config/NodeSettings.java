@@ -71,9 +71,11 @@ public record NodeSettings(
    * @param advertised host and port at which other nodes reach the HTTP server; port 0 without one
    * @param seeds the nodes that it asks for a ring, and for new addresses of members
    * @param capacity the share of the data, in percent of a normal node
+   * @param hasOwnCapacity whether the operator has set the capacity
    * @param zone the rack or room; may be empty
    */
-  public record MemberSettings(String advertised, List<Endpoint> seeds, int capacity, String zone) {
+  public record MemberSettings(
+      String advertised, List<Endpoint> seeds, int capacity, boolean hasOwnCapacity, String zone) {
 
     public MemberSettings {
       seeds = List.copyOf(seeds);

@@ -218,7 +218,15 @@ final class ServiceFactory {
   NodeReport report(Admin admin, ClientReport clients, Backups backups) {
     return new NodeReport(
         new NodeReport.Sources(
-            admin, view, node.stats(), clients, directory, node.hints(), backups, installation));
+            admin,
+            view,
+            node.stats(),
+            clients,
+            directory,
+            node.hints(),
+            backups,
+            installation,
+            settings.member()));
   }
 
   OverviewService overview(Admin admin, NodeReport report) {

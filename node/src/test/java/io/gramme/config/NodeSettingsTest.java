@@ -49,7 +49,7 @@ class NodeSettingsTest {
             new NodeSettings.Admission(
                 Duration.ofMillis(50), Duration.ofMillis(100), 5, 2_000, 1_000));
     assertThat(settings.member())
-        .isEqualTo(new NodeSettings.MemberSettings("127.0.0.1:0", List.of(), 100, ""));
+        .isEqualTo(new NodeSettings.MemberSettings("127.0.0.1:0", List.of(), 100, false, ""));
     assertThat(settings.transfers())
         .isEqualTo(
             new NodeSettings.TransferSettings(

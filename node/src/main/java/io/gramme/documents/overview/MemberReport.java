@@ -41,6 +41,7 @@ public record MemberReport(
     @JsonInclude(Include.NON_EMPTY) Map<String, Long> redisRefusals,
     @JsonInclude(Include.NON_EMPTY) List<RejectedProcess> rejected,
     @JsonInclude(Include.NON_EMPTY) List<FailingKey> failingKeys,
+    @JsonInclude(Include.NON_EMPTY) List<UnusedSetting> unusedSettings,
     MemberFigures figures,
     Optional<DiskSpace> disk,
     StoredHints hints,
@@ -76,6 +77,7 @@ public record MemberReport(
           Map.of(),
           List.of(),
           List.of(),
+          List.of(),
           MemberFigures.NONE,
           Optional.empty(),
           new StoredHints(0, 0, Map.of(), 0, List.of(), false),
@@ -105,6 +107,7 @@ public record MemberReport(
     backlogSeconds = Map.copyOf(backlogSeconds);
     rejected = List.copyOf(rejected);
     failingKeys = List.copyOf(failingKeys);
+    unusedSettings = List.copyOf(unusedSettings);
     partitionBytes = Map.copyOf(partitionBytes);
     raisedBuckets = List.copyOf(raisedBuckets);
   }
@@ -122,6 +125,7 @@ public record MemberReport(
         redisRefusals,
         rejected,
         failingKeys,
+        unusedSettings,
         figures,
         disk,
         hints,

@@ -1,9 +1,11 @@
 package io.gramme.service.overview;
 
 import io.gramme.cluster.tls.NodeTls;
+import io.gramme.config.NodeSettings.MemberSettings;
 import io.gramme.core.codec.PercentCode;
 import io.gramme.core.model.BuildVersion;
 import io.gramme.core.model.Key;
+import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.documents.BackupState;
@@ -19,6 +21,7 @@ import io.gramme.documents.overview.MissingVotes;
 import io.gramme.documents.overview.Move;
 import io.gramme.documents.overview.RejectedProcess;
 import io.gramme.documents.overview.StoredHints;
+import io.gramme.documents.overview.UnusedSetting;
 import io.gramme.documents.overview.UnverifiedPartitions;
 import io.gramme.documents.overview.WriteFault;
 import io.gramme.platform.stats.FailingKeys;
@@ -36,6 +39,7 @@ import io.gramme.service.status.RingReport;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.files.StorageFailedException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -92,7 +96,8 @@ public final class NodeReport {
       DataDirectory directory,
       DataDirectory hints,
       Backups backups,
-      Installation installation) {}
+      Installation installation,
+      MemberSettings member) {}
 
   /**
    * The data from disk.
@@ -224,6 +229,7 @@ public final class NodeReport {
             .map(it -> new RejectedProcess(it.id().value(), it.http()))
             .toList(),
         sources.stats().failingKeys().repeated().stream().map(NodeReport::failingKey).toList(),
+        unusedSettings(),
         figures(now, nanos),
         space,
         hints(view.hints()),
@@ -245,6 +251,28 @@ public final class NodeReport {
         writeFault(sources.directory(), WRITE_FAULT),
         writeFault(sources.hints(), HINT_FAULT),
         0);
+  }
+
+  private List<UnusedSetting> unusedSettings() {
+    return sources.view().ring().stream()
+        .flatMap(ring -> ring.version().members().stream())
+        .filter(member -> member.id().equals(sources.directory().nodeId()))
+        .flatMap(member -> unusedSettings(sources.member(), member).stream())
+        .toList();
+  }
+
+  /** Without a setting, the value that a command has given to the ring is no difference. */
+  static List<UnusedSetting> unusedSettings(MemberSettings own, Member inRing) {
+    List<UnusedSetting> unused = new ArrayList<>();
+    if (!own.zone().isEmpty() && !own.zone().equals(inRing.zone()))
+      unused.add(new UnusedSetting(UnusedSetting.ZONE, own.zone(), inRing.zone()));
+    if (own.hasOwnCapacity() && own.capacity() != inRing.capacity())
+      unused.add(
+          new UnusedSetting(
+              UnusedSetting.CAPACITY,
+              String.valueOf(own.capacity()),
+              String.valueOf(inRing.capacity())));
+    return unused;
   }
 
   private Map<String, Long> backlogSeconds() {

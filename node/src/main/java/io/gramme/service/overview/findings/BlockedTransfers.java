@@ -10,8 +10,6 @@ import java.util.stream.Collectors;
 /** Finds the unreachable members that prevent the end of a ring change, and the way out. */
 record BlockedTransfers(ClusterState cluster, RingHealth ring) {
 
-  private record Repair(String advice, String command) {}
-
   /** The problem; empty if no transfer waits for an unreachable member. */
   Optional<Problem> problem() {
     List<MemberState> absent =

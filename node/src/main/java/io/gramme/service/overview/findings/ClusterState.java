@@ -3,6 +3,8 @@ package io.gramme.service.overview.findings;
 import io.gramme.documents.overview.Move;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The state of a cluster at one moment.
@@ -62,6 +64,24 @@ public record ClusterState(
         .map(MemberState::id)
         .filter(unreachable::contains)
         .toList();
+  }
+
+  /** Stages changes and commits them. The operator reads the plan first if it has other changes. */
+  String commandFor(List<String> changes) {
+    return commandFor(changes, staged.changes().isEmpty());
+  }
+
+  /** Takes a join back. If the node replaces a member, the ring shrinks, which the plan shows. */
+  String commandToTakeBack(MemberState joining) {
+    return commandFor(
+        List.of("leave " + joining.id()),
+        staged.changes().isEmpty() && members.stream().noneMatch(MemberState::isLeaving));
+  }
+
+  private String commandFor(List<String> changes, boolean commits) {
+    return Stream.concat(changes.stream(), Stream.of(commits ? "commit" : "plan"))
+        .map(commandLine::command)
+        .collect(Collectors.joining(" && "));
   }
 
   /** The number of members whose replicas are available. */

@@ -4,9 +4,11 @@ import io.gramme.documents.overview.LastBackup;
 import io.gramme.documents.overview.Move;
 import io.gramme.documents.overview.Problem;
 import io.gramme.documents.overview.Problem.Severity;
+import io.gramme.service.overview.findings.MemberState.Condition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -31,6 +33,7 @@ public record Findings(ClusterState cluster) {
     found.addAll(new QuorumFindings(cluster, ring).problems());
     found.addAll(new VoteFindings(cluster, ring).problems());
     found.addAll(new KeyFindings(cluster).problems());
+    found.addAll(new SettingFindings(cluster).problems());
     found.addAll(new LateFindings(cluster).problems());
     found.addAll(new BacklogFindings(cluster).problems());
     found.addAll(new ExperienceFindings(cluster).problems());
@@ -86,6 +89,7 @@ public record Findings(ClusterState cluster) {
     failing.forEach(
         (to, moves) -> {
           Count transfers = new Count(moves.size(), "transfer");
+          Repair repair = repairOfTransfers(to);
           found.add(
               new Problem(
                   Severity.WARNING,
@@ -98,9 +102,26 @@ public record Findings(ClusterState cluster) {
                       + to
                       + " retries automatically. Last error: "
                       + moves.get(0).lastError(),
-                  "If the source is unreachable, bring it back. Show all members:",
-                  cluster.commandLine().command("members")));
+                  repair.advice(),
+                  repair.command()));
         });
+  }
+
+  private Repair repairOfTransfers(String to) {
+    Optional<MemberState> receiver =
+        cluster.members().stream().filter(member -> member.id().equals(to)).findFirst();
+    Optional<MemberState> joining = receiver.filter(it -> it.condition() == Condition.JOINING);
+    String members = cluster.commandLine().command("members");
+    if (receiver.filter(it -> it.report().rejectsWrites()).isEmpty())
+      return new Repair(
+          "If the source is unreachable, bring it back."
+              + (joining.isEmpty() ? "" : " The commands leave and commit take the join back.")
+              + " Show all members:",
+          members);
+    String advice = "They continue when the disk of " + to + " accepts writes.";
+    return joining
+        .map(it -> new Repair(advice + " Or take its join back:", cluster.commandToTakeBack(it)))
+        .orElse(new Repair(advice + " Show all members:", members));
   }
 
   /** In the joint stage, consistent keys also need a majority of the new replicas. */

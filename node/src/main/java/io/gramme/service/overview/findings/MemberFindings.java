@@ -134,10 +134,7 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
   private Problem lowDisk(DiskSpace disk) {
     boolean isFull = disk.isFull();
     String others = cluster.members().size() == 1 ? "" : " They then depend on the other replicas.";
-    // Otherwise each member stores all keys, whatever its capacity is.
-    boolean canTransfer = cluster.members().size() > ring.replicas();
-    String advice = "Free disk space on " + member.host();
-    CommandLine line = cluster.commandLine();
+    Repair repair = repairOfLowDisk();
     return problem(
         Severity.CRITICAL,
         "disk_low",
@@ -148,14 +145,21 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
                     + disk.minFreeBytes() / MEBIBYTE
                     + " MiB of free space it rejects writes.")
             + (isFull && ring.isAffected() ? " " + effectOfLoss() : others),
-        canTransfer
-            ? advice + ", or transfer partitions to other members:"
-            : advice + ", or add a member. Show its disks:",
-        canTransfer
-            ? line.command("capacity " + member.id() + " " + Math.max(1, member.capacity() / 2))
-                + " && "
-                + line.command("commit")
-            : line.beside(member, "df -h"));
+        "Free disk space on " + member.host() + ", or " + repair.advice(),
+        repair.command());
+  }
+
+  private Repair repairOfLowDisk() {
+    if (member.condition() == MemberState.Condition.JOINING)
+      return new Repair("take its join back:", cluster.commandToTakeBack(member));
+    // Each member stores all keys then, whatever its capacity is.
+    if (cluster.members().size() <= ring.replicas())
+      return new Repair(
+          "add a member. Show its disks:", cluster.commandLine().beside(member, "df -h"));
+    return new Repair(
+        "transfer partitions to other members:",
+        cluster.commandFor(
+            List.of("capacity " + member.id() + " " + Math.max(1, member.capacity() / 2))));
   }
 
   private Problem wrongClock(long skewMillis) {

@@ -353,6 +353,49 @@ class FindingsTest {
   }
 
   @Test
+  void namesWayBackFromJoinOfFullNode() {
+    Map<String, Object> full = Map.of("disk", Map.of("free_bytes", 1, "min_free_bytes", 2));
+    MemberState dan = member("dan", Condition.JOINING, 0, full);
+    List<Move> moves = List.of(move(1, "dan", "refused", 60_000));
+
+    assertThat(new Findings(cluster(WHOLE, moves, Staged.NONE, ANN, dan)).problems())
+        .extracting(Problem::command)
+        .hasSize(2)
+        .containsOnly("scripts/gramme leave dan && scripts/gramme commit");
+    assertThat(only(cluster(WHOLE, ANN, Clusters.leaving("bob", Condition.LEAVING), dan)).command())
+        .as("dan replaces bob, so the ring would shrink")
+        .isEqualTo("scripts/gramme leave dan && scripts/gramme plan");
+  }
+
+  @Test
+  void describesSettingsThatDifferFromRing() {
+    expect(
+        only(cluster(WHOLE, differing("ann", "zone", "a", ""), differing("bob", "zone", "b", "c"))),
+        Severity.WARNING,
+        "zone_differs",
+        "The ring does not use gramme.node.zone of ann (a, in the ring none) and bob (b, in the"
+            + " ring c).",
+        "The ring places replicas by its own zones, so the loss of one real zone can affect several"
+            + " replicas of a key.",
+        "If the ring is right, correct or remove the setting, and restart the node. Otherwise change"
+            + " the ring, which can move data:",
+        "scripts/gramme zone ann a && scripts/gramme zone bob b && scripts/gramme commit");
+    assertThat(only(cluster(WHOLE, ANN, differing("bob", "capacity", "200", "100"))))
+        .extracting(Problem::severity, Problem::kind, Problem::command)
+        .containsExactly(
+            Severity.INFO,
+            "capacity_differs",
+            "scripts/gramme capacity bob 200 && scripts/gramme commit");
+  }
+
+  private static MemberState differing(String id, String setting, String own, String inRing) {
+    return member(
+        id,
+        Map.of(
+            "unused_settings", List.of(Map.of("name", setting, "value", own, "in_ring", inRing))));
+  }
+
+  @Test
   void describesPausedTransfers() {
     expect(
         reported("transfers", Map.of("paused", true)),

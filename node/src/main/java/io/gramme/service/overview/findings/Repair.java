@@ -1,0 +1,4 @@
+package io.gramme.service.overview.findings;
+
+/** The advice of a problem, and the shell command that follows it. */
+record Repair(String advice, String command) {}
