@@ -69,6 +69,8 @@ public record BackupState(
    *     keys
    * @param filledDigest equal for nodes that knew the same replicas to be filled; absent if the
    *     node knew none
+   * @param ofOtherHistories the number of backups in the folder that belong to another ring, or are
+   *     from before a restore; absent without any
    */
   public record Result(
       Optional<String> backup,
@@ -79,10 +81,12 @@ public record BackupState(
       Optional<Long> pruned,
       Optional<Boolean> repairPending,
       Optional<Boolean> replicasFilled,
-      Optional<String> filledDigest) {
+      Optional<String> filledDigest,
+      Optional<Long> ofOtherHistories) {
 
     static final Result NONE =
         new Result(
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),

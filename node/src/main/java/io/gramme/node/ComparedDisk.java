@@ -26,6 +26,7 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
   private final Runnable restart;
   private volatile boolean mayServe;
   private volatile boolean isCopied;
+  private volatile boolean hasEarlierWrites;
 
   /**
    * @param blocking runs disk writes
@@ -42,6 +43,7 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
     this.view = view;
     this.blocking = blocking;
     this.restart = restart;
+    this.hasEarlierWrites = directory.keptData().hasWrites();
     // A new directory has no data that could be outdated.
     view.publishComparingDisk(mark().stored() > 0);
   }
@@ -57,13 +59,51 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
   }
 
   @Override
+  public boolean isRestored() {
+    return directory.isRestored();
+  }
+
+  @Override
+  public boolean isCurrentByTime() {
+    return directory.isCurrentByTime(view.nowMillis());
+  }
+
+  @Override
+  public int replicas() {
+    return view.ring().map(it -> it.version().replicas()).orElse(1);
+  }
+
+  @Override
   public boolean isParticipant() {
     return view.ring().filter(it -> it.participants().contains(directory.nodeId())).isPresent();
   }
 
   @Override
   public boolean hasAcknowledgedWrites() {
-    return view.hasAcknowledgedWrites();
+    return view.hasAcknowledgedWrites() || hasEarlierWrites && isJudged();
+  }
+
+  /** A later snapshot of the directory has the file too, but the ring has all its writes. */
+  private boolean isJudged() {
+    return isRestored() || view.state().identity().isOpen();
+  }
+
+  @Override
+  public void rememberWrites() {
+    if (hasEarlierWrites || !view.hasAcknowledgedWrites()) return;
+    hasEarlierWrites = true;
+    blocking.execute(directory.keptData()::recordWrites);
+  }
+
+  @Override
+  public void hold() {
+    mayServe = false;
+    view.publishComparingDisk(true);
+  }
+
+  @Override
+  public void keepOutdated() {
+    blocking.execute(directory.keptData()::recordOutdated);
   }
 
   @Override

@@ -77,6 +77,7 @@ public final class DataDirectory implements AutoCloseable {
 
   private final Path root;
   private final DirectoryLock lock;
+  private final KeptData keptData;
   private final DirectoryState state;
   private final EngineKind kind;
   private final FailureMarkingEngine engine;
@@ -102,6 +103,7 @@ public final class DataDirectory implements AutoCloseable {
       throws IOException {
     this.root = root;
     this.lock = lock;
+    this.keptData = new KeptData(root);
     boolean isLasting = settings.engine() != EngineChoice.MEMORY;
     this.state =
         new DirectoryState(
@@ -312,7 +314,28 @@ public final class DataDirectory implements AutoCloseable {
 
   /** How far this directory has followed the reaping of its ring. */
   public ReapMark reapMark() {
-    return state.reapMark();
+    return state.reapMark().mark();
+  }
+
+  /** The time of the last reaping that it has followed, in milliseconds since 1970, or 0. */
+  public long reapedMillis() {
+    return state.reapMark().changedMillis();
+  }
+
+  /** Whether it comes from a backup, and no full repair has completed since. */
+  public boolean isRestored() {
+    return state.isRestored();
+  }
+
+  /**
+   * Whether it comes from a backup without a reap mark, which is younger than any reaped delete.
+   */
+  public boolean isCurrentByTime(long nowMillis) {
+    return state.reapMark().isCurrentAt(nowMillis);
+  }
+
+  public KeptData keptData() {
+    return keptData;
   }
 
   /**

@@ -23,6 +23,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class DirectoryMarks {
 
+  /** The start of the reason for the repair after a restore. Data directories contain it. */
+  public static final String RESTORED = "the store was restored from the backup ";
+
   private static final Logger LOG = LoggerFactory.getLogger(DirectoryMarks.class);
 
   private final Path root;

@@ -72,6 +72,7 @@ final class DirectoryState implements DamageReporter {
   private final int previousStart;
   private final IndexSeries indexSeries;
   private volatile boolean isEmptied;
+  private volatile boolean isRestored;
   private volatile boolean hasDamagedFile;
 
   /**
@@ -88,7 +89,8 @@ final class DirectoryState implements DamageReporter {
     Optional<Identity> recorded = recorded(new DurableFile(root.resolve("identity")), database);
     Optional<String> aside = moveOutdatedData(recorded);
     Optional<Identity> before = recorded.filter(identity -> aside.isEmpty());
-    this.reapMark = before.isEmpty() ? ReapMarkFile.create(root) : ReapMarkFile.read(root);
+    this.reapMark =
+        before.isEmpty() ? ReapMarkFile.create(root, ReapMark.NEW) : ReapMarkFile.read(root);
     this.past = before.map(DirectoryState::past).orElse(Database.Past.NEW);
     this.previousStart = before.map(Identity::startCount).orElse(0);
     LongSupplier newId = () -> DirectoryMarks.newId(randomness);
@@ -109,6 +111,7 @@ final class DirectoryState implements DamageReporter {
     marks.writeIdentity();
     if (aside.isPresent()) outdated.finish();
     this.isEmptied = areEmptied(marks.repairs());
+    this.isRestored = areRestored(marks.repairs());
     this.lostData = new LostDataFile(root, isEmptied ? marks.repairs().reasons().firstKey() : 0);
     this.indexSeries = recordIndexSeries(loss);
     // The identity does not hide these two causes, so a start that ends here finds them again.
@@ -185,6 +188,11 @@ final class DirectoryState implements DamageReporter {
         .anyMatch(reason -> reason.equals(NEW) || reason.startsWith(OUTDATED));
   }
 
+  private static boolean areRestored(PendingRepairs repairs) throws IOException {
+    return repairs.reasons().values().stream()
+        .anyMatch(it -> it.startsWith(DirectoryMarks.RESTORED));
+  }
+
   private static Database.Past past(Identity before) {
     if (before.suspect()) return Database.Past.SUSPECT;
     return before.clean() ? Database.Past.CLEAN : Database.Past.CRASHED;
@@ -258,6 +266,7 @@ final class DirectoryState implements DamageReporter {
     try {
       marks.repairs().remove(startCount);
       isEmptied = areEmptied(marks.repairs());
+      isRestored = areRestored(marks.repairs());
     } catch (IOException e) {
       throw new StorageFailedException("writing " + root + ": " + e.getMessage(), e);
     }
@@ -268,8 +277,12 @@ final class DirectoryState implements DamageReporter {
     return isEmptied;
   }
 
-  ReapMark reapMark() {
-    return reapMark.mark();
+  boolean isRestored() {
+    return isRestored;
+  }
+
+  ReapMarkFile reapMark() {
+    return reapMark;
   }
 
   /** Stores the higher numbers of both marks, synced. */
@@ -284,6 +297,7 @@ final class DirectoryState implements DamageReporter {
   /** Requests that the next start sets the data aside and begins empty. */
   void requestSetAside(String reason) {
     apply(Loss.OUTDATED_DATA);
+    if (!reason.equals(OutdatedData.AFTER_LEAVE)) lostData.record();
     try {
       outdated.request(reason);
     } catch (IOException e) {

@@ -232,6 +232,33 @@ public final class PeerView implements OwnDisk, ReapMarks.Disk {
     return machine.disks.isEmptied();
   }
 
+  /** The simulation restores only backups that lack no reaped delete. */
+  @Override
+  public boolean isRestored() {
+    return false;
+  }
+
+  @Override
+  public boolean isCurrentByTime() {
+    return false;
+  }
+
+  @Override
+  public int replicas() {
+    return machine.ring().version().replicas();
+  }
+
+  @Override
+  public void rememberWrites() {}
+
+  @Override
+  public void hold() {
+    isServing = false;
+  }
+
+  @Override
+  public void keepOutdated() {}
+
   @Override
   public boolean isParticipant() {
     return machine.isParticipant();

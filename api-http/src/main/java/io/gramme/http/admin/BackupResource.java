@@ -27,7 +27,6 @@ import java.util.stream.Stream;
 public final class BackupResource {
 
   private static final String BYTES = "application/octet-stream";
-  private static final int MAX_KEPT = 10_000;
 
   private final Backups backups;
   private final OperatorRequests requests;
@@ -48,7 +47,8 @@ public final class BackupResource {
   public DeferredResponse prune(Request request) {
     return requests.posted(
         request,
-        document -> backups.prune(document.text("backup"), document.count("keep", MAX_KEPT)));
+        document ->
+            backups.prune(document.text("backup"), document.count("keep", Backups.MAX_KEPT)));
   }
 
   /**
@@ -83,7 +83,7 @@ public final class BackupResource {
   }
 
   private static int kept(Document document) {
-    return document.has("keep") ? document.count("keep", MAX_KEPT) : Backups.KEEP_ALL;
+    return document.has("keep") ? document.count("keep", Backups.MAX_KEPT) : Backups.KEEP_ALL;
   }
 
   /**

@@ -16,6 +16,7 @@ import io.gramme.documents.CoverageReport;
 import io.gramme.documents.Documents;
 import io.gramme.documents.MemberStatus;
 import io.gramme.documents.RingStatus;
+import io.gramme.service.backup.Backups;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -37,7 +38,9 @@ public final class BackupCommand {
   static final Option ALL = Option.flag("--all", "All members of the ring, one after the other.");
   static final Option KEEP =
       new Option(
-          "--keep", "N", "Remove all but the newest N backups of each node (default: keep all).");
+          "--keep",
+          "N",
+          "Remove the ring's older backups; with --all, keep N complete runs (default: keep all).");
 
   private static final int MAX_PASSES = 3;
 
@@ -161,10 +164,10 @@ public final class BackupCommand {
       console.errorLine("Members have delivered hints meanwhile. Repeating the backups.");
       pass = pass(all);
     }
-    reportCoverage(pass.outcomes(), isSettled);
-    if (keep == 0) return pass.exit();
-    if (pass.exit() == NodeResponse.Exit.DONE && isSettled) return prune(pass.outcomes());
-    warn("all old backups stay, because the new ones can be incomplete.");
+    boolean isCovered = reportCoverage(pass.outcomes(), isSettled);
+    if (pass.exit() == NodeResponse.Exit.DONE && isSettled && isCovered)
+      return complete(pass.outcomes());
+    if (keep > 0) warn("all old backups stay, because the new ones can be incomplete.");
     return pass.exit();
   }
 
@@ -186,10 +189,14 @@ public final class BackupCommand {
     return pass;
   }
 
-  private NodeResponse.Exit prune(List<Outcome> outcomes) {
+  /** Each member records a complete run, because only these count for a later {@code --keep}. */
+  private NodeResponse.Exit complete(List<Outcome> outcomes) {
     NodeResponse.Exit exit = NodeResponse.Exit.DONE;
     for (Outcome each : outcomes) {
-      NodeResponse response = each.member().prune(each.backup().backup().orElse(""), keep);
+      NodeResponse response =
+          each.member()
+              .prune(each.backup().backup().orElse(""), keep == 0 ? Backups.MAX_KEPT : keep);
+      if (keep == 0) continue;
       if (response.isDone())
         ((ObjectNode) each.response().tree()).set("pruned", response.tree().get("pruned"));
       else if (response.status() == HttpStatus.SC_NOT_FOUND)
@@ -271,6 +278,14 @@ public final class BackupCommand {
             new Quantity(state.result().bytesKept().orElse(0L)).bytes(),
             new Quantity(state.progress().bytesWritten().orElse(0L)).bytes(),
             state.result().writesPausedMicros().orElse(0L) / 1_000);
+    state
+        .result()
+        .ofOtherHistories()
+        .ifPresent(
+            count ->
+                console.line(
+                    "%s also has backups of another ring, or from before a restore: %d. No command deletes them; delete their .backup files when you no longer need them."
+                        .formatted(state.folder(), count)));
     if (outcome.isUnrepaired())
       console.errorLine(
           "Warning: "
@@ -278,17 +293,22 @@ public final class BackupCommand {
               + " has lost data and is not repaired yet. Its backup lacks the same data.");
   }
 
-  private void reportCoverage(List<Outcome> outcomes, boolean isSettled) {
+  /** Returns false if the backups are known to lack partitions. */
+  private boolean reportCoverage(List<Outcome> outcomes, boolean isSettled) {
     List<Outcome> done = outcomes.stream().filter(each -> each.response().isDone()).toList();
     // A member computes the coverage for one ring. Only the backups show where partitions were.
     boolean isOneRing =
         isSettled && done.stream().map(each -> each.backup().epoch()).distinct().count() <= 1;
     Optional<CoverageReport> coverage = isOneRing ? coverage(done) : Optional.empty();
     coverage.ifPresent(report -> result.set("coverage", Documents.tree(report)));
-    if (isJson) return;
-    console.out().printf("%d of %d members have a backup.%n", done.size(), outcomes.size());
+    if (!isJson) printCoverage(coverage, done.size(), outcomes.size());
+    return coverage.map(CoverageReport::isComplete).orElse(true);
+  }
+
+  private void printCoverage(Optional<CoverageReport> coverage, int done, int members) {
+    console.out().printf("%d of %d members have a backup.%n", done, members);
     if (coverage.isPresent()) coverage.get().sentences().forEach(console::line);
-    else if (done.isEmpty()) console.line("No partition is covered.");
+    else if (done == 0) console.line("No partition is covered.");
     else
       console
           .out()

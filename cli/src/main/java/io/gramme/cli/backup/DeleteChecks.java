@@ -15,6 +15,7 @@ import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
+import io.gramme.core.ring.RingId;
 import io.gramme.service.backup.files.BackupManifest;
 import io.gramme.service.backup.files.BackupSelection;
 import java.nio.file.Path;
@@ -64,19 +65,34 @@ final class DeleteChecks {
   }
 
   /**
-   * Recognizes the ring of the backups by its data directories. The id of a ring would not do: a
-   * ring that is created again with the same members has the same one.
+   * Recognizes the ring of the backups by its id. Backups up to 0.5.0 do not name it, and show only
+   * their data directories.
    *
    * @throws StoppedException for that ring, unless the restore is forced
    */
   void requireOtherRing(BackupSelection selection, RecordSender sender) {
+
     for (Path manifest : selection.manifests()) {
-      BackupManifest.Origin origin = BackupManifest.read(manifest).origin();
-      if (!sender.hasMemberWith(origin.directory())) continue;
+      BackupManifest backup = BackupManifest.read(manifest);
+      boolean hasDirectory = sender.hasMemberWith(backup.origin().directory());
+      if (!hasDirectory
+          && backup.history().flatMap(it -> it.ring().id()).filter(this::isIdOfRing).isEmpty())
+        continue;
       isOwnRing = true;
       refuse(
-          "this is the ring of the backups, where %s still has its data directory. Its tombstones would hide values, and keys that were deleted on purpose would return"
-              .formatted(origin.node()));
+          "this is the ring of the backups%s. Its tombstones would hide values, and keys that were deleted on purpose would return"
+              .formatted(
+                  hasDirectory
+                      ? ", where " + backup.origin().node() + " still has its data directory"
+                      : ""));
+    }
+  }
+
+  private boolean isIdOfRing(RingId id) {
+    try {
+      return ring.session().get("/internal/self").tree().path("ring_id").asText().equals(id.hex());
+    } catch (NodeUnreachableException e) {
+      throw new StoppedException(NodeResponse.Exit.UNREACHABLE, e.getMessage());
     }
   }
 

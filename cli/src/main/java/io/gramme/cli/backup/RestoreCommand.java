@@ -17,9 +17,11 @@ import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.Program;
 import io.gramme.cli.terminal.ProgressBar;
 import io.gramme.cli.terminal.ProgressMeter;
+import io.gramme.service.backup.files.BackupAge;
 import io.gramme.service.backup.files.BackupCheck;
 import io.gramme.service.backup.files.BackupManifest;
 import io.gramme.service.backup.files.BackupRestore;
+import io.gramme.service.backup.files.BackupRestore.Extent;
 import io.gramme.service.backup.files.BackupSelection;
 import io.gramme.service.backup.files.BackupSet;
 import io.gramme.service.overview.findings.Names;
@@ -28,7 +30,9 @@ import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.StorageFailedException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -70,7 +74,7 @@ public final class RestoreCommand {
   private static final Option WHOLE_CLUSTER =
       Option.flag(
           "--whole-cluster",
-          "With --data: no node of the ring runs; all are restored from backups.");
+          "With --data: all members are restored from backups, and form another ring than the original.");
   private static final Option FORCE =
       Option.flag(
           "--force",
@@ -80,6 +84,9 @@ public final class RestoreCommand {
       "consistent types lose their guarantee across this restore. Writes since the backup are lost,"
           + " so a name can be granted twice. Revisions can repeat if a clock is or was wrong: then"
           + " reset each service that stores the highest revision it has seen.";
+  private static final String FORCE_REVIVES =
+      "with --force, the node keeps this data even if the other members have reaped later deletes."
+          + " Keys that were deleted since the backup can return.";
   private static final String FORCE_RISK =
       "consistent types lose their guarantee if a key was deleted or has expired since the backup:"
           + " its value can return. An empty data directory avoids this risk.";
@@ -146,6 +153,7 @@ public final class RestoreCommand {
     try {
       BackupSelection selection = BackupSelection.of(parsed.paths(FROM));
       if (has(INTO)) return upload(selection);
+      selection.otherHistories().forEach(console::errorLine);
       if (has(CHECK)) return check(selection.manifests());
       return restore(selection.manifests(), parsed.path(DATA).orElseThrow());
     } catch (DirectoryRefusedException | StorageFailedException | StoreDamagedException e) {
@@ -184,25 +192,34 @@ public final class RestoreCommand {
           Exit.REFUSED,
           objection.get()
               + ". Start the node with an empty data directory instead: its peers send its data."
-              + " Or use --whole-cluster if no member runs, or --force if deleted keys can return.");
+              + " Or use --whole-cluster if you restore all members, or --force if deleted keys can return.");
     if (backup.hasConsistentTypes()) warnOfConsistentTypes(objection.isPresent());
     if (backup.hasHadFeeds()) warn(has(WHOLE_CLUSTER) ? FEEDS_OF_CLUSTER : FEEDS_OF_NODE);
-    BackupRestore restore = new BackupRestore(manifests.get(0), directory);
-    restore.restore(new SecureRandom()::nextLong, Instant.now(), progressOf(backup));
-    if (has(WHOLE_CLUSTER)) restore.trustJournal();
+    if (has(FORCE)) warn(FORCE_REVIVES);
+    Extent extent = has(WHOLE_CLUSTER) ? Extent.WHOLE_RING : Extent.ONE_NODE;
+    new BackupRestore(manifests.get(0), directory, extent, has(FORCE))
+        .restore(new SecureRandom()::nextLong, Instant.now(), progressOf(backup));
     meter.end();
     ObjectNode tree = NodeSession.document("backup", backup.name());
     tree.put("node", backup.origin().node().value()).put("data", directory.toString());
-    tree.put("bytes", backup.bytes());
+    tree.put("bytes", backup.bytes()).put("begin_millis", backup.takenMillis());
     if (isJson) console.document(tree);
-    else
-      console
-          .out()
-          .printf(
-              "%s is the store of %s as of %s, a new incarnation. Start it with that id and its usual options: %s start"
-                  + " --data %s --no-wait%n",
-              directory, backup.origin().node(), backup.name(), Program.NAME, directory);
+    else report(backup, directory);
     return Exit.DONE;
+  }
+
+  private void report(BackupManifest backup, Path directory) {
+    Instant taken = Instant.ofEpochMilli(backup.takenMillis());
+    console.line(
+        "%s is the store of %s as of %s, a new incarnation. Start it with that id and its usual options: %s start --data %s --no-wait"
+            .formatted(directory, backup.origin().node(), backup.name(), Program.NAME, directory));
+    console.line(
+        "The backup is from %s, and %s old. Later writes and deletes are missing in it."
+            .formatted(
+                taken.truncatedTo(ChronoUnit.SECONDS),
+                BackupAge.text(Duration.between(taken, Instant.now()))));
+    if (has(WHOLE_CLUSTER))
+      console.line("The node joins only the members that you restore with it, and empty ones.");
   }
 
   private void warnOfConsistentTypes(boolean isOld) {
@@ -280,6 +297,7 @@ public final class RestoreCommand {
         new DeleteChecks(ring, new RingRecords(session, retries), has(FORCE), this::warn);
     deletes.requireOtherRing(selection, sender);
     try (BackupSet backups = open(selection)) {
+      backups.warnings().forEach(this::warn);
       List<String> consistent = backups.catalog().consistentTypes();
       if (!consistent.isEmpty()) warn(INTO_RISK.formatted(Names.first(consistent)));
       if (backups.catalog().hasFeeds()) warn(FEEDS_INTO);

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.apache.hc.core5.http.HttpStatus;
 
 /** The command {@code backup verify}: reads backups without a node, and changes nothing in them. */
@@ -95,7 +96,10 @@ final class VerifyCommand {
       return new VerifyReport(
           backups.backups(),
           damaged,
-          backups.leftOutSentences(),
+          Stream.concat(
+                  backups.leftOutSentences().stream(),
+                  backups.warnings().stream().map(it -> "Warning: " + it))
+              .toList(),
           backups.catalog(),
           backups.coverage(),
           counts);

@@ -21,7 +21,7 @@ import java.util.Map;
  *
  * @param intact the undamaged backups, by their manifest files
  * @param damaged the reason for each damaged backup
- * @param leftOut a sentence for each backup of a former member that is not read
+ * @param leftOut a sentence for each backup that is not read, or that can bring deleted keys back
  */
 record VerifyReport(
     Map<Path, BackupManifest> intact,

@@ -169,8 +169,7 @@ class BackupCommandTest {
   void warnsOfOptionsWithoutEffect() {
     String folder = backUp(Duration.ZERO, Duration.ofDays(1));
     String data = scratch.resolve("restored").toString();
-    assertThat(run("restore", "--from", folder, "--data", data, "--force", "--work", data))
-        .isZero();
+    assertThat(run("restore", "--from", folder, "--data", data, "--work", data)).isZero();
     assertThat(run("restore", "--from", folder, "--check", "--keep-properties", "--force"))
         .isZero();
     assertThat(err.toString().lines().filter(line -> line.startsWith("Warning")))

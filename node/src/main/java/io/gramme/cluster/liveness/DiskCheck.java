@@ -2,15 +2,20 @@ package io.gramme.cluster.liveness;
 
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Prevents a node with outdated data from using its peers until the data is set aside. It runs
- * before the node publishes any peer, and so before reads, repairs and reaping. Not thread-safe.
+ * before the node publishes any peer, and so before reads, repairs and reaping.
+ *
+ * <p>A disk is judged by the first members that answer. After a restore, these can have outdated
+ * backups too, so each further member judges it again. Not thread-safe.
  */
 public final class DiskCheck {
 
@@ -22,6 +27,11 @@ public final class DiskCheck {
   private final NodeId self;
   private final OwnDisk disk;
   private final Set<NodeId> withoutMark = new HashSet<>();
+  private final Map<NodeId, ProbeAnswer> sinceRestore = new HashMap<>();
+  private long highestAgreed;
+  private boolean hasUsedPeers;
+  private boolean isWaiting;
+  private long keptBeside;
   private boolean isCompared;
   private boolean isEnding;
   private int rounds;
@@ -43,13 +53,13 @@ public final class DiskCheck {
   public boolean isOutdated(ProbeAnswer answer, PeerEndpoints ring) {
     return ring.participants().containsKey(answer.id())
         && !ring.identity().excludes(answer.ring())
-        && answer.mark().isOlderThan(disk.mark().agreed());
+        && answer.mark().isOlderThan(Math.max(highestAgreed, disk.mark().agreed()));
   }
 
   /**
    * Compares this disk with those of the members that have answered.
    *
-   * @return false if the node restarts and must not use any peer
+   * @return false if the node must not use any peer: it restarts, or waits for further members
    */
   public boolean mayUsePeers(List<ProbeAnswer> answers, PeerEndpoints ring) {
     if (isEnding) return false;
@@ -60,11 +70,18 @@ public final class DiskCheck {
     }
     List<ProbeAnswer> members =
         answers.stream().filter(it -> ring.participants().containsKey(it.id())).toList();
-    DiskComparison comparison = new DiskComparison(disk.mark(), members);
-    DiskComparison.Age age = comparison.age();
-    if (!isCompared && isOutdated(age, comparison)) return false;
+    boolean isRestored = disk.isRestored() || ring.identity().isOpen();
+    // Read before the mark, because a new mark replaces the time.
+    boolean isJudged = (isRestored || !isCompared) && !disk.isCurrentByTime();
+    DiskComparison comparison =
+        new DiskComparison(disk.mark(), isRestored ? withEarlier(members, ring) : members);
+    DiskComparison.Age age = isRestored ? ageOfRestored(comparison, ring) : comparison.age();
+    if (isJudged && !mayKeepData(age, comparison)) return false;
     isCompared |= age != DiskComparison.Age.UNKNOWN;
-    boolean isAlone = ring.participants().isEmpty();
+    hasUsedPeers |= !members.isEmpty();
+    // The disk stores a higher mark only later.
+    highestAgreed = Math.max(highestAgreed, comparison.agreed());
+    boolean isAlone = ring.members() == 1;
     if (isAlone || mayFollow(members, ring)) follow(comparison);
     if (isAlone || !members.isEmpty() || ++rounds >= ROUNDS_WITHOUT_ANSWER) disk.serve();
     return true;
@@ -82,7 +99,8 @@ public final class DiskCheck {
       if (member.mark().stored() > 0) return true;
       withoutMark.add(member.id());
     }
-    return withoutMark.containsAll(ring.participants().keySet());
+    return ring.participants().size() == ring.members() - 1
+        && withoutMark.containsAll(ring.participants().keySet());
   }
 
   /**
@@ -95,27 +113,69 @@ public final class DiskCheck {
     if (!disk.mark().merge(higher).equals(disk.mark())) disk.follow(higher);
   }
 
-  private boolean isOutdated(DiskComparison.Age age, DiskComparison comparison) {
-    if (age == DiskComparison.Age.OUTDATED && !disk.hasAcknowledgedWrites()) {
-      isEnding = true;
-      disk.setAside(
-          "it stores the reap mark "
-              + comparison.own().stored()
-              + ", and the other members have agreed on "
-              + comparison.agreed());
-      return true;
-    }
-    boolean isOutdated = age != DiskComparison.Age.CURRENT && age != DiskComparison.Age.UNKNOWN;
-    if (isOutdated)
+  private List<ProbeAnswer> withEarlier(List<ProbeAnswer> members, PeerEndpoints ring) {
+    members.forEach(member -> sinceRestore.put(member.id(), member));
+    sinceRestore.keySet().retainAll(ring.participants().keySet());
+    return List.copyOf(sinceRestore.values());
+  }
+
+  /**
+   * A node cannot wait once it has peers, because the Pekko cluster would show it to the others.
+   */
+  private DiskComparison.Age ageOfRestored(DiskComparison comparison, PeerEndpoints ring) {
+    disk.rememberWrites();
+
+    DiskComparison.Age age = comparison.ageOfRestored(ring.members(), disk.replicas());
+    return age == DiskComparison.Age.UNDECIDED && hasUsedPeers
+        ? DiskComparison.Age.OUTDATED_LIKE_OTHERS
+        : age;
+  }
+
+  private boolean mayKeepData(DiskComparison.Age age, DiskComparison comparison) {
+    if (keptBeside >= comparison.agreed()) return true;
+    return switch (age) {
+      case UNKNOWN, CURRENT -> true;
+      case OUTDATED_LIKE_OTHERS -> keep(comparison, "other members lack data too");
+      case OUTDATED, UNDECIDED -> {
+        if (disk.hasAcknowledgedWrites())
+          yield keep(comparison, "it has acknowledged writes that its peers may lack");
+        if (age == DiskComparison.Age.OUTDATED) setAside(comparison);
+        else awaitMembers();
+        yield false;
+      }
+    };
+  }
+
+  private boolean keep(DiskComparison comparison, String reason) {
+    keptBeside = comparison.agreed();
+    disk.keepOutdated();
+    LOG.warn(
+        "Node {} has data from before deletes that its ring has reaped: reap mark {}, agreed mark"
+            + " {}. It does not discard the data, because {}. Deleted keys may return",
+        self,
+        comparison.own().stored(),
+        comparison.agreed(),
+        reason);
+    return true;
+  }
+
+  private void setAside(DiskComparison comparison) {
+    isEnding = true;
+    disk.setAside(
+        "it stores the reap mark "
+            + comparison.own().stored()
+            + ", and the other members have agreed on "
+            + comparison.agreed());
+  }
+
+  private void awaitMembers() {
+    disk.hold();
+    if (!isWaiting)
       LOG.warn(
-          "Node {} has data from before deletes that its ring has reaped: reap mark {}, agreed mark"
-              + " {}. It does not discard the data, because {}. Deleted keys may return",
-          self,
-          comparison.own().stored(),
-          comparison.agreed(),
-          age == DiskComparison.Age.OUTDATED
-              ? "it has acknowledged writes that its peers may lack"
-              : "another member also lacks data");
-    return false;
+          "The backup of node {} is older than deletes that its ring has reaped. The node serves"
+              + " nothing until further members show whether the ring needs its data. Start them,"
+              + " or start this node with an empty data directory",
+          self);
+    isWaiting = true;
   }
 }

@@ -23,7 +23,9 @@ record DiskComparison(ReapMark own, List<ProbeAnswer> members) {
      * The disk lacks a reaped delete, and another member does too or is empty. The data may be the
      * only copy, for example after a restore of all nodes.
      */
-    OUTDATED_LIKE_OTHERS
+    OUTDATED_LIKE_OTHERS,
+    /** The restored disk lacks a reaped delete, and the missing members decide what follows. */
+    UNDECIDED
   }
 
   DiskComparison {
@@ -43,9 +45,25 @@ record DiskComparison(ReapMark own, List<ProbeAnswer> members) {
   Age age() {
     if (members.isEmpty()) return Age.UNKNOWN;
     if (!own.isOlderThan(agreed())) return Age.CURRENT;
-    boolean isAlone =
-        members.stream()
-            .noneMatch(member -> member.isEmptied() || member.mark().isOlderThan(agreed()));
-    return isAlone ? Age.OUTDATED : Age.OUTDATED_LIKE_OTHERS;
+    return lacking() == 0 ? Age.OUTDATED : Age.OUTDATED_LIKE_OTHERS;
+  }
+
+  /**
+   * The age of restored data. Several backups can be outdated, and each node decides alone. The
+   * data therefore goes only when so many members are current that each partition has one.
+   *
+   * @param ringSize the number of members, with this node
+   */
+  Age ageOfRestored(int ringSize, int replicas) {
+    Age age = age();
+    if (age == Age.UNKNOWN || age == Age.CURRENT) return age;
+    int dispensable = Math.min(replicas, ringSize) - 1;
+    if (lacking() >= dispensable) return Age.OUTDATED_LIKE_OTHERS;
+    return members.size() - lacking() >= ringSize - dispensable ? Age.OUTDATED : Age.UNDECIDED;
+  }
+
+  /** The number of members that are empty or outdated. */
+  private long lacking() {
+    return members.stream().filter(it -> it.isEmptied() || it.mark().isOlderThan(agreed())).count();
   }
 }

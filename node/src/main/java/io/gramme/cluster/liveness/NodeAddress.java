@@ -16,6 +16,9 @@ public record NodeAddress(long startCount, String directoryId, String http)
 
   private static final int MAX_CHARACTERS = 300;
 
+  /** No directory has this id. */
+  private static final String OF_EARLIER_HISTORY = "0".repeat(16);
+
   private static final Comparator<NodeAddress> ORDER =
       Comparator.comparingLong(NodeAddress::startCount)
           .thenComparing(NodeAddress::directoryId)
@@ -28,6 +31,16 @@ public record NodeAddress(long startCount, String directoryId, String http)
     if (http.isEmpty() || http.length() > MAX_CHARACTERS || directoryId.length() > MAX_CHARACTERS)
       throw new IllegalArgumentException(
           "'" + new Excerpt(http) + "' is not an address; expected host:port");
+  }
+
+  /** This address in a restored ring. Each start of the node in that ring is later. */
+  public NodeAddress inherited() {
+    return new NodeAddress(1, OF_EARLIER_HISTORY, http);
+  }
+
+  /** Whether the node had this address before a restore, and has not been seen since. */
+  public boolean isInherited() {
+    return directoryId.equals(OF_EARLIER_HISTORY);
   }
 
   /** Whether both have the same directory and HTTP address, regardless of the start. */

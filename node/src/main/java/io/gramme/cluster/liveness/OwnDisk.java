@@ -11,11 +11,29 @@ public interface OwnDisk {
   /** Whether the node started without data and its peers have not restored it yet. */
   boolean isEmptied();
 
+  /** Whether the data comes from a backup, and was not compared with all its replicas yet. */
+  boolean isRestored();
+
+  /** Whether the backup has no reap mark, but is too young to lack a reaped delete. */
+  boolean isCurrentByTime();
+
+  /** The number of replicas of each partition in the ring. */
+  int replicas();
+
   /** Whether the node is a member of the ring or joins it. */
   boolean isParticipant();
 
   /** Whether this start has acknowledged writes. Other nodes may lack them. */
   boolean hasAcknowledgedWrites();
+
+  /** Makes {@link #hasAcknowledgedWrites} outlast this start, if it is true. Does not block. */
+  void rememberWrites();
+
+  /** Rejects requests of clients until {@link #serve}. */
+  void hold();
+
+  /** Records for the status that deleted keys can return from this disk. Does not block. */
+  void keepOutdated();
 
   /** Allows requests of clients: the disk was compared, or no member answers. */
   void serve();

@@ -225,8 +225,10 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
   }
 
   private Behavior<Command> onProbesAnswered(ProbesAnswered message) {
-    if (!disk.mayUsePeers(peerTable.ofParticipants(message.answers()), peerTable.endpoints()))
+    if (!disk.mayUsePeers(peerTable.ofParticipants(message.answers()), peerTable.endpoints())) {
+      getContext().scheduleOnce(dependencies.probeEvery(), getContext().getSelf(), new ProbesDue());
       return this;
+    }
     List<ProbeAnswer> answers =
         message.answers().stream()
             .filter(answer -> !disk.isOutdated(answer, peerTable.endpoints()))

@@ -87,8 +87,8 @@ public record ProbeAnswer(
   public Optional<String> refusal(RingIdentity ofAsker, FormatVersions ours) {
     return ofAsker.excludes(ring)
         ? Optional.of(
-            "a node %s%s%s (ring %s instead of %s)"
-                .formatted(id, OF_ANOTHER_RING, http, ring, ofAsker))
+            "a node %s%s%s (ring %s instead of %s)%s"
+                .formatted(id, OF_ANOTHER_RING, http, ring, ofAsker, ring.remedyBeside(ofAsker)))
         : formats.refusal(id, ours);
   }
 

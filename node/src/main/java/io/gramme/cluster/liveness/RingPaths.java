@@ -36,7 +36,7 @@ public record RingPaths(String forData, String forGossip) {
   }
 
   private static String actorName(RingIdentity ring) {
-    return "ring-" + ring.id().orElse(ring.root()).hex().substring(0, DIGITS);
+    return "ring-" + ring.digest().hex().substring(0, DIGITS);
   }
 
   @Override

@@ -70,6 +70,11 @@ public record AddressBook(SortedMap<NodeId, NodeAddress> entries) {
     return new AddressBook(fewer);
   }
 
+  /** This book in a restored ring. */
+  AddressBook inherited() {
+    return of(entries.keySet(), id -> id, id -> entries.get(id).inherited());
+  }
+
   /** Whether an address is later than the known one. */
   public boolean wants(NodeId id, NodeAddress address) {
     NodeAddress known = entries.get(id);
@@ -80,7 +85,7 @@ public record AddressBook(SortedMap<NodeId, NodeAddress> entries) {
   public IdentityCheck checkIdentity(NodeDescriptor descriptor) {
     NodeAddress current = descriptor.address();
     NodeAddress known = entries.get(descriptor.id());
-    if (known == null || current.equals(known)) return new Accepted();
+    if (known == null || known.isInherited() || current.equals(known)) return new Accepted();
     if (current.startCount() <= known.startCount()) return Stale.of(descriptor, known);
     return current.hasSameEndpointAs(known) ? new Accepted() : new Moved(known);
   }

@@ -12,7 +12,8 @@ import java.util.Optional;
 
 /**
  * Decides when a ring of a released version gains its {@link RingIdentity}: all participants have
- * answered with this version, and none has one. Any number of members can propose at once.
+ * answered with this version, and none has one. Likewise, it closes the identity of a restored ring
+ * when all have the same. Any number of members can propose at once.
  *
  * @param ring the ring as this node stores it
  * @param turns the number of periodic gossip turns since the start
@@ -24,13 +25,14 @@ record IdentityProposal(NodeDescriptor self, PeerEndpoints ring, long turns) {
 
   /** The delta to merge, given the last answer of each peer; empty if there is none. */
   Optional<RingDelta> after(Collection<ProbeAnswer> answers) {
-    if (turns < MIN_TURNS || !ring.mayJoin() || ring.identity().id().isPresent())
-      return Optional.empty();
+    RingIdentity identity = ring.identity();
+    boolean isDue = identity.isOpen() || turns >= MIN_TURNS && identity.id().isEmpty();
+    if (!isDue || !ring.mayJoin()) return Optional.empty();
     List<String> directories = new ArrayList<>(List.of(self.directoryId()));
     answers.stream().filter(this::isFounder).forEach(it -> directories.add(it.directoryId()));
-    return directories.size() == ring.members()
-        ? Optional.of(RingDelta.about(ring.identity().foundedBy(directories)))
-        : Optional.empty();
+    if (directories.size() != ring.members()) return Optional.empty();
+    return Optional.of(
+        RingDelta.about(identity.isOpen() ? identity.closed() : identity.foundedBy(directories)));
   }
 
   private boolean isFounder(ProbeAnswer answer) {

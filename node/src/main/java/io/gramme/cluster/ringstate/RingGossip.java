@@ -154,6 +154,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
   private RingState state = RingState.BLANK;
   private AddressBook hosts = AddressBook.EMPTY;
   private boolean isStateRead;
+  private boolean isRestoredInPlace;
   private long turns;
   private String waiting;
   private PeerEndpoints endpoints = PeerEndpoints.NONE;
@@ -244,6 +245,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
   private Behavior<Command> onRingStateChanged(RingStateChanged message) {
     state = message.state();
     isStateRead = true;
+    isRestoredInPlace |= rules.isRestoredInPlace(state);
     return update();
   }
 
@@ -345,10 +347,20 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
     }
     membershipStatus = status;
     gossipSender.pause(status.kind() == MembershipStatus.Kind.REFUSED);
-    PeerEndpoints current = rules.endpoints(state, gossipSender.acceptance(), hosts);
+    PeerEndpoints current = rules.endpoints(trustedState(), gossipSender.acceptance(), hosts);
     if (!current.equals(endpoints)) dependencies.endpoints().accept(current);
     endpoints = current;
     // Until its journal is read, a node that has left looks like a new one, and would ask to join.
-    if (isStateRead) seedTasks.update(state, peers);
+    if (isStateRead) seedTasks.update(trustedState(), peers);
+  }
+
+  /**
+   * A restored node with seeds and a new address ignores the addresses of its backup. Another
+   * restore of the same backups can run there, and two open identities accept each other.
+   */
+  private RingState trustedState() {
+    return dependencies.seeds().isEmpty() || isRestoredInPlace
+        ? state
+        : state.withoutInheritedAddresses();
   }
 }

@@ -90,7 +90,12 @@ record RingRules(NodeDescriptor self) {
       RingDelta delta = RingSnapshot.of(bytes).delta();
       if (state.identity().excludes(delta.identity()))
         return Refuse.because(
-            "node " + member.id() + " at " + member.http() + " belongs to another ring");
+            "node "
+                + member.id()
+                + " at "
+                + member.http()
+                + " belongs to another ring"
+                + state.identity().remedyBeside(delta.identity()));
       return new Accept(delta.with(delta.addresses().with(member.id(), member.address())));
     } catch (MalformedBytesException e) {
       return Refuse.because(e.getMessage());
@@ -289,6 +294,11 @@ record RingRules(NodeDescriptor self) {
         book.of(node).ifPresent(address -> endpoints.put(node, address.http()));
     }
     return endpoints;
+  }
+
+  /** Whether this node is restored, and has the address that it had in its backup. */
+  boolean isRestoredInPlace(RingState state) {
+    return state.addresses().of(self.id()).filter(self.address().inherited()::equals).isPresent();
   }
 
   /** Whether another participant is unreachable. */

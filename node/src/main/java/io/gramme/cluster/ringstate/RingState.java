@@ -6,6 +6,7 @@ import io.gramme.core.ring.RingHistory;
 import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.RingIdentity;
 import io.gramme.core.ring.RingVersion;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -177,6 +178,25 @@ public final class RingState {
   RingDelta history() {
     RingDelta delta = everything();
     return new RingDelta(identity, versions, delta.marks(), addresses, staged, support);
+  }
+
+  /**
+   * The whole state with which a restored directory begins a new history. The nodes of staged
+   * changes belong to the earlier one.
+   *
+   * @param random any bits
+   */
+  public RingDelta afterRestore(Instant now, int random) {
+    return history()
+        .with(identity.restored(now, random))
+        .with(addresses.inherited())
+        .with(StagedChanges.none(RingId.NONE));
+  }
+
+  /** This state without the addresses from before a restore. */
+  RingState withoutInheritedAddresses() {
+    AddressBook seen = addresses.only(id -> !addresses.entries().get(id).isInherited());
+    return new RingState(identity, versions, ring, seen, staged, support);
   }
 
   /** A summary of this state, for comparison with another node. */

@@ -5,8 +5,8 @@ package io.gramme.core.model;
  * member stores a higher number than any member had. A disk with a lower number than the agreed one
  * is therefore older than a reaped tombstone, and may contain the deleted value.
  *
- * @param stored highest number that the disk has stored; 0 for a new or restored directory, which
- *     accepts any number, and below 0 for a node whose version stores none
+ * @param stored highest number that the disk has stored; 0 for a new directory, which accepts any
+ *     number, and below 0 for a node whose version stores none
  * @param agreed highest number that all members have stored, as far as this disk has recorded it
  */
 public record ReapMark(long stored, long agreed) {
@@ -14,10 +14,10 @@ public record ReapMark(long stored, long agreed) {
   /** A node whose version stores no reap marks. */
   public static final ReapMark UNKNOWN = new ReapMark(-1, 0);
 
-  /** A new or restored directory. */
+  /** A new directory, or one that is restored by force. */
   public static final ReapMark NEW = new ReapMark(0, 0);
 
-  /** A directory that an earlier version has used. */
+  /** A directory or a backup of an earlier version. */
   public static final ReapMark FIRST = new ReapMark(1, 0);
 
   /** Whether the node stores reap marks. */

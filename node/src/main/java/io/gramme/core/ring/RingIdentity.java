@@ -1,6 +1,7 @@
 package io.gramme.core.ring;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -11,9 +12,14 @@ import java.util.stream.Stream;
  * What distinguishes a ring from all others, also from one with equal names and addresses. Its
  * random part comes from the ids of data directories, so nodes that act at once compute the same.
  *
- * @param root fixed at the creation. Up to version 0.4.0 it has no random part
- * @param founders for such a root: hashes of the members' directories after their upgrade, with
- *     commas between them. Empty until then, and for a random root
+ * <p>A restore of the whole ring begins a new history. Its nodes are restored apart, so they can
+ * only share the root, which is a hash of the earlier one. Each adds a random founder, and the
+ * identity is <em>open</em>: it accepts the founder of another open one, and the lower one wins.
+ * When all members have one founder, the identity is closed, and excludes each further restore.
+ *
+ * @param root fixed at the creation or restore. Up to version 0.4.0 it has no random part
+ * @param founders with commas between them. For a root of 0.4.0, hashes of the members' directories
+ *     after their upgrade, and empty until then. Empty for a random root
  */
 public record RingIdentity(RingId root, String founders) {
 
@@ -25,6 +31,14 @@ public record RingIdentity(RingId root, String founders) {
 
   /** The root itself shows that it is random, because earlier versions store nothing else. */
   private static final String END_OF_RANDOM_ROOT = "00000001";
+
+  private static final String END_OF_RESTORED_ROOT = "00000002";
+
+  /** All open identities share this last founder, so version 0.5.0 merges them in the same way. */
+  private static final String OPEN = ",ffffffffffffffff";
+
+  /** Histories that more restores separate count as unrelated. */
+  private static final int MAX_RESTORES = 100;
 
   /** The value of a node without a ring. */
   public static final RingIdentity NONE = of(RingId.NONE);
@@ -48,6 +62,59 @@ public record RingIdentity(RingId root, String founders) {
   public static RingIdentity ofNew(RingVersion first, Collection<String> starts) {
     String random = hash(first.id().hex() + starts.stream().sorted().toList()).hex();
     return of(new RingId(random.substring(END_OF_RANDOM_ROOT.length()) + END_OF_RANDOM_ROOT));
+  }
+
+  /**
+   * The open identity of a directory in a restore of the whole ring. The earliest restore has the
+   * lowest founder, so a member that is restored later does not change the id of a running ring.
+   *
+   * @param random any bits
+   */
+  public RingIdentity restored(Instant now, int random) {
+    return new RingIdentity(
+        restored(root), "%08x%08x".formatted((int) now.getEpochSecond(), random) + OPEN);
+  }
+
+  private static RingId restored(RingId earlier) {
+    String digits = hash(earlier.hex()).hex();
+    return new RingId(digits.substring(END_OF_RESTORED_ROOT.length()) + END_OF_RESTORED_ROOT);
+  }
+
+  /** The identity that accepts no further restored directory. */
+  public RingIdentity closed() {
+    return new RingIdentity(root, founders.replace(OPEN, ""));
+  }
+
+  /** Whether the ring was restored, and its members have not all met since. */
+  public boolean isOpen() {
+    return founders.endsWith(OPEN);
+  }
+
+  /** Whether both are one ring without a restore between them, or neither is a ring. */
+  public boolean isSameHistory(RingIdentity other) {
+    return root.equals(other.root) && !closed().excludes(other.closed());
+  }
+
+  /** Whether this ring is restored, and both go back to one ring. */
+  public boolean isRestoredRelativeOf(RingIdentity other) {
+    return root.hex().endsWith(END_OF_RESTORED_ROOT)
+        && (leadsTo(other.root, root) || leadsTo(root, other.root));
+  }
+
+  private static boolean leadsTo(RingId earlier, RingId later) {
+    return Stream.iterate(earlier, RingIdentity::restored)
+        .limit(MAX_RESTORES)
+        .anyMatch(later::equals);
+  }
+
+  /**
+   * The remedy for operators after the name of another ring; empty unless a restore is the cause.
+   */
+  public String remedyBeside(RingIdentity other) {
+    return isRestoredRelativeOf(other) || other.isRestoredRelativeOf(this)
+        ? ". A restore has separated the two rings. To let a node join the other one, stop it, move"
+            + " its data directory away, and start it with gramme.seeds"
+        : "";
   }
 
   /** Replaces the founders. It keeps the lowest hashes, so similar sets still overlap. */
@@ -85,10 +152,18 @@ public record RingIdentity(RingId root, String founders) {
     return root.equals(RingId.NONE);
   }
 
-  /** The id that no other ring has; empty without a random part. Callers store the result. */
+  /**
+   * The id that no other ring has; empty without a random part. It stays when the identity is
+   * closed. Callers store the result.
+   */
   public Optional<RingId> id() {
-    if (!founders.isEmpty()) return Optional.of(hash(root.hex() + founders));
+    if (!founders.isEmpty()) return Optional.of(closed().digest());
     return Optional.of(root).filter(it -> it.hex().endsWith(END_OF_RANDOM_ROOT));
+  }
+
+  /** A summary that all versions with founders compute alike. */
+  public RingId digest() {
+    return founders.isEmpty() ? root : hash(root.hex() + founders);
   }
 
   private static RingId hash(String text) {

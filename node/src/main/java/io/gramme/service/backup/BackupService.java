@@ -4,6 +4,7 @@ import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.FilledReplicas;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingIdentity;
 import io.gramme.documents.BackupState;
 import io.gramme.documents.Confirmation;
 import io.gramme.documents.CoverageReport;
@@ -81,6 +82,7 @@ public final class BackupService implements Backups {
   private boolean isUnreadable;
   private volatile BackupState last = BackupState.NONE;
   private volatile FilledReplicas lastFilled = FilledReplicas.UNKNOWN;
+  private volatile RingIdentity searched = RingIdentity.NONE;
   private volatile boolean stopped;
   private volatile long bytesPerSecond;
 
@@ -108,6 +110,14 @@ public final class BackupService implements Backups {
         0,
         settings.checkEvery().toMillis(),
         TimeUnit.MILLISECONDS);
+    // The node reads or receives its ring after its start.
+    watcher.scheduleWithFixedDelay(
+        () -> {
+          if (!searched.equals(view.state().identity())) publishNewest(repository);
+        },
+        1,
+        1,
+        TimeUnit.SECONDS);
   }
 
   private static Thread thread(Runnable task) {
@@ -120,7 +130,8 @@ public final class BackupService implements Backups {
   private synchronized void publishNewest(BackupRepository repository) {
     try {
       Instant now = Instant.ofEpochMilli(view.nowMillis());
-      view.publishNewestBackup(repository.newestComplete(now).orElse(Instant.MIN));
+      searched = view.state().identity();
+      view.publishNewestBackup(repository.newestComplete(searched, now).orElse(Instant.MIN));
       isUnreadable = false;
     } catch (StorageFailedException | UncheckedIOException e) {
       view.publishNewestBackup(Instant.MIN);
@@ -191,7 +202,12 @@ public final class BackupService implements Backups {
   private AdminResult pruneNow(String latest, int keep) {
     try {
       return new AdminResult.Done(
-          new PrunedBackups(settings.backup().get(0).repository().pruneBeside(latest, keep)));
+          new PrunedBackups(
+              settings
+                  .backup()
+                  .get(0)
+                  .repository()
+                  .pruneBeside(latest, keep == MAX_KEPT ? KEEP_ALL : keep)));
     } catch (DirectoryRefusedException | StorageFailedException e) {
       return AdminResult.refused(e.getMessage());
     } finally {
@@ -291,7 +307,8 @@ public final class BackupService implements Backups {
         Optional.of((long) result.pruned()),
         Optional.of(manifest.origin().needsRepair()),
         Optional.of(repairs.filled().isKnown() && repairs.raised().isEmpty()),
-        Optional.of(repairs.filled()).filter(FilledReplicas::isKnown).map(FilledReplicas::digest));
+        Optional.of(repairs.filled()).filter(FilledReplicas::isKnown).map(FilledReplicas::digest),
+        Optional.of((long) result.ofOtherHistories()).filter(count -> count > 0));
   }
 
   /** The backup of this node below a directory for all nodes; empty without a directory. */

@@ -16,6 +16,9 @@ public interface Backups {
   /** The value with which {@link #begin} deletes no old backups. */
   int KEEP_ALL = Integer.MAX_VALUE;
 
+  /** The highest number of backups to keep that a request can name. It stands for all. */
+  int MAX_KEPT = 10_000;
+
   /**
    * The members that have just made a backup.
    *
@@ -48,9 +51,10 @@ public interface Backups {
   AdminResult begin(int keep, Optional<Instant> run);
 
   /**
-   * Deletes old backups. Rejected unless the backup with this name is complete; it stays.
+   * Records that the run of a backup has backed up all members, and deletes old backups of this
+   * history. Rejected unless the backup with this name is complete; it stays.
    *
-   * @param keep number of backups to keep, at least 1
+   * @param keep number of complete runs to keep, at least 1
    */
   CompletionStage<AdminResult> prune(String latest, int keep);
 

@@ -80,6 +80,7 @@ public final class NodeReport {
   private volatile Optional<MemberReport> last = Optional.empty();
   private volatile long damageMillis;
   private volatile long lostDataMillis;
+  private volatile long keptOutdatedMillis;
   private long damageCount;
 
   /**
@@ -174,6 +175,7 @@ public final class NodeReport {
    */
   public void readFreeSpace(long bytes) {
     lostDataMillis = sources.directory().lostDataMillis();
+    keptOutdatedMillis = sources.directory().keptData().outdatedMillis();
     space = Optional.of(new DiskSpace(bytes, sources.directory().minFreeBytes()));
   }
 
@@ -242,6 +244,7 @@ public final class NodeReport {
         BucketQuorums.raisedBuckets(view.antiEntropy().raised()),
         damageMillis,
         lostDataMillis,
+        keptOutdatedMillis,
         conditions.since(DAMAGED_TABLE),
         view.tls().flatMap(NodeTls::fault).orElse(""),
         sources.installation(),

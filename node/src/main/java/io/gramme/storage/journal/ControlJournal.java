@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 public record ControlJournal(Path root, DataDirectory directory) {
 
   private static final Logger LOG = LoggerFactory.getLogger(ControlJournal.class);
-  private static final StorageSettings SETTINGS =
+  static final StorageSettings SETTINGS =
       StorageSettings.DEFAULTS.with(new StorageSettings.Memory(1 << 20, 4 << 20));
   private static final String COPY = "journal-copy";
   static final String FILES = "CURRENT|" + FolderInspection.MANIFESTS + "|\\d+\\.(?:log|sst|ldb)";

@@ -1,6 +1,7 @@
 package io.gramme.storage.journal;
 
 import io.gramme.core.codec.ByteReader;
+import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.Blob;
 import java.nio.charset.StandardCharsets;
@@ -13,9 +14,33 @@ import java.util.Optional;
 record EventFields(Blob bytes) {
 
   private static final int PAYLOAD = 1;
+  private static final int SEQUENCE_NUMBER = 2;
   private static final int PERSISTENCE_ID = 3;
+  private static final int WRITER = 13;
+  private static final int PAYLOAD_SERIALIZER = 1;
   private static final int PAYLOAD_BYTES = 2;
   private static final int PAYLOAD_MANIFEST = 3;
+
+  /** The identifier of the serializer of control messages. */
+  private static final int JACKSON_CBOR = 33;
+
+  /** The fields of an event in CBOR, with a writer of its own. */
+  static EventFields of(String actor, long number, JournalEvents.Event event) {
+    ByteWriter payload = ByteWriter.growing(event.bytes().size());
+    payload.writeVarLong(PAYLOAD_SERIALIZER << 3).writeVarLong(JACKSON_CBOR);
+    write(payload, PAYLOAD_BYTES, event.bytes());
+    write(payload, PAYLOAD_MANIFEST, Blob.utf8(event.manifest()));
+    ByteWriter out = ByteWriter.growing(event.bytes().size());
+    write(out, PAYLOAD, Blob.wrap(payload.toByteArray()));
+    out.writeVarLong(SEQUENCE_NUMBER << 3).writeVarLong(number);
+    write(out, PERSISTENCE_ID, Blob.utf8(actor));
+    write(out, WRITER, Blob.utf8("restore-" + number));
+    return new EventFields(Blob.wrap(out.toByteArray()));
+  }
+
+  private static void write(ByteWriter out, int number, Blob content) {
+    out.writeVarLong(number << 3 | 2).writeBlob(content);
+  }
 
   /** The name of the persistent actor. */
   Optional<String> actor() {

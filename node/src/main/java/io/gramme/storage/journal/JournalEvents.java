@@ -4,20 +4,25 @@ import io.gramme.core.codec.ByteReader;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.Blob;
 import io.gramme.storage.engine.Engine;
+import io.gramme.storage.engine.EngineKind;
+import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.LevelSalvage;
 import io.gramme.storage.engine.MemoryEngine;
 import io.gramme.storage.files.DurableFolder;
+import io.gramme.storage.files.OwnerOnly;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
 /**
- * Reads the snapshots and events of a journal without an actor system. It writes no file, and needs
- * no native library. It skips damaged entries, so check the files first.
+ * Reads and replaces the snapshots and events of a journal without an actor system. It needs no
+ * native library. It skips damaged entries, so check the files first.
  *
  * @param root a folder with the journal and its snapshots, which no node uses
  */
@@ -39,7 +44,7 @@ public record JournalEvents(Path root) {
     S state = empty;
     DurableFolder snapshots = new DurableFolder(root.resolve(JournalCopy.SNAPSHOTS));
     if (snapshots.exists())
-      for (Path file : snapshots.files("snapshot-" + Pattern.quote(actor) + "-\\d+-\\d+"))
+      for (Path file : snapshots.files(snapshotsOf(actor)))
         state = handler.apply(state, snapshot(ByteReader.of(Files.readAllBytes(file))));
     Path journal = root.resolve(JournalCopy.JOURNAL);
     if (!Files.isDirectory(journal)) return state;
@@ -50,6 +55,35 @@ public record JournalEvents(Path root) {
           state = handler.apply(state, event(each));
     }
     return state;
+  }
+
+  /**
+   * Replaces all snapshots and events of an actor by one event. No file keeps the earlier ones, so
+   * the salvage of a damaged journal cannot bring them back. It is not atomic, and does not sync
+   * the folders.
+   */
+  public void replace(String actor, Event event) throws IOException {
+    Path journal = root.resolve(JournalCopy.JOURNAL);
+    List<EntryChange> all = new ArrayList<>();
+    try (Engine entries = new MemoryEngine()) {
+      LevelSalvage.copy(journal, entries);
+      JournalIndex.replaceEvents(entries, actor, number -> EventFields.of(actor, number, event));
+      entries.scan(
+          new byte[0], new byte[] {-1}, (key, value) -> all.add(new EntryChange.Put(key, value)));
+    }
+    new DurableFolder(journal).delete();
+    OwnerOnly.createDirectory(journal);
+    try (Engine engine = EngineKind.LEVELDB_JAVA.open(journal, ControlJournal.SETTINGS)) {
+      for (EntryChange each : all) engine.write(List.of(each), false);
+    }
+    new DurableFolder(journal).syncAll();
+    DurableFolder snapshots = new DurableFolder(root.resolve(JournalCopy.SNAPSHOTS));
+    if (snapshots.exists())
+      for (Path file : snapshots.files(snapshotsOf(actor) + ".*")) Files.delete(file);
+  }
+
+  private static String snapshotsOf(String actor) {
+    return "snapshot-" + Pattern.quote(actor) + "-\\d+-\\d+";
   }
 
   private static Event event(EventFields fields) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 
 /**
  * Repairs the index entries of Pekko's LevelDB journal (LeveldbKey.scala). They contain the number
@@ -38,14 +39,7 @@ final class JournalIndex {
 
   /** Writes missing index entries, and deletes events under the number of another actor. */
   static void repair(Engine journal) {
-    JournalIndex index = new JournalIndex();
-    journal.scan(
-        new byte[0],
-        key(Integer.MAX_VALUE, 0, 0),
-        (key, value) -> {
-          if (key.length == KEY_BYTES) index.take(key, value);
-          return true;
-        });
+    JournalIndex index = of(journal);
     List<EntryChange> changes = new ArrayList<>(index.strays);
     changes.addAll(index.missing());
     if (!changes.isEmpty()) journal.write(changes, true);
@@ -65,6 +59,41 @@ final class JournalIndex {
           return true;
         });
     return events;
+  }
+
+  /** Replaces all events of an actor that has had some by one later event. */
+  static void replaceEvents(Engine journal, String actor, LongFunction<EventFields> event) {
+    JournalIndex index = of(journal);
+    int number =
+        index.names.entrySet().stream()
+            .filter(each -> each.getValue().equals(actor))
+            .findFirst()
+            .orElseThrow(() -> new MalformedBytesException("the journal has no actor " + actor))
+            .getKey();
+    long next =
+        1
+            + Math.max(
+                index.counters.getOrDefault(number, 0L), index.lastEvents.getOrDefault(number, 0L));
+    List<EntryChange> changes = new ArrayList<>();
+    journal.scan(
+        key(number, 1, 0),
+        key(number, next, 0),
+        (key, value) -> changes.add(new EntryChange.Delete(key)));
+    changes.add(new EntryChange.Put(key(number, next, 0), event.apply(next).bytes().bytes()));
+    journal.write(changes, false);
+    repair(journal);
+  }
+
+  private static JournalIndex of(Engine journal) {
+    JournalIndex index = new JournalIndex();
+    journal.scan(
+        new byte[0],
+        key(Integer.MAX_VALUE, 0, 0),
+        (key, value) -> {
+          if (key.length == KEY_BYTES) index.take(key, value);
+          return true;
+        });
+    return index;
   }
 
   private void take(byte[] keyBytes, byte[] value) {

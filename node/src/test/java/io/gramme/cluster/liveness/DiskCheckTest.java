@@ -20,6 +20,15 @@ class DiskCheckTest {
       new PeerEndpoints(
           RingIdentity.NONE, 1, 3, Map.of(BOB, "bob:8098", CAT, "cat:8098"), Map.of(), true);
 
+  private static final ReapMark OLD = new ReapMark(4, 4);
+  private static final PeerEndpoints FIVE =
+      new PeerEndpoints(
+          RingIdentity.NONE,
+          1,
+          5,
+          Map.of(BOB, "bob:8098", CAT, "cat:8098", DAN, "dan:8098", new NodeId("eve"), "eve:8098"),
+          Map.of(),
+          true);
   private static final PeerEndpoints AFTER_JOIN =
       new PeerEndpoints(RingIdentity.NONE, 2, 3, RING.participants(), Map.of(), true);
 
@@ -51,7 +60,7 @@ class DiskCheckTest {
   }
 
   @Test
-  void newOrRestoredDirectoryStoresMarkOfRing() {
+  void newDirectoryStoresMarkOfRing() {
     MemoryDisk disk = new MemoryDisk(ReapMark.NEW);
     assertThat(check(disk).mayUsePeers(List.of(current(BOB)), RING)).isTrue();
     assertThat(disk.mark()).isEqualTo(new ReapMark(7, 7));
@@ -179,6 +188,64 @@ class DiskCheckTest {
     assertThat(check.isOutdated(answer(BOB, ReapMark.NEW, false), RING)).isFalse();
     assertThat(check.isOutdated(answer(BOB, ReapMark.UNKNOWN, false), RING)).isFalse();
     assertThat(check.isOutdated(answer(DAN, new ReapMark(4, 4), false), RING)).isFalse();
+  }
+
+  @Test
+  void judgesRestoredDataAgainWhenANewerMemberFollowsAnEquallyOldOne() {
+    MemoryDisk disk = MemoryDisk.restored(OLD);
+    DiskCheck check = check(disk);
+    assertThat(check.mayUsePeers(List.of(answer(BOB, OLD, false)), RING)).isTrue();
+
+    assertThat(check.mayUsePeers(List.of(current(CAT)), RING)).isFalse();
+    assertThat(disk.requests()).isOne();
+  }
+
+  @Test
+  void restoredDataWaitsUntilEachPartitionHasACurrentReplica() {
+    MemoryDisk disk = MemoryDisk.restored(OLD);
+    DiskCheck check = check(disk);
+    for (int i = 0; i < 3; i++) check.mayUsePeers(List.of(), FIVE);
+
+    assertThat(check.mayUsePeers(List.of(current(BOB), current(CAT)), FIVE)).isFalse();
+    assertThat(check.mayUsePeers(List.of(), FIVE)).isFalse();
+    assertThat(disk.isServing()).isFalse();
+    assertThat(disk.requests()).isZero();
+
+    check.mayUsePeers(List.of(current(DAN)), FIVE);
+    assertThat(disk.requests()).isOne();
+  }
+
+  @Test
+  void keepsAndReportsRestoredDataThatCanBeTheLastOfAPartition() {
+    MemoryDisk disk = MemoryDisk.restored(OLD);
+    DiskCheck check = check(disk);
+    var answers = List.of(current(BOB), answer(CAT, OLD, false), answer(DAN, ReapMark.NEW, true));
+
+    assertThat(check.mayUsePeers(answers, FIVE)).isTrue();
+    assertThat(disk.isServing()).isTrue();
+    assertThat(disk.warnings()).isOne();
+  }
+
+  @Test
+  void keepsAndReportsRestoredDataAfterAcknowledgedWrites() {
+    MemoryDisk disk = MemoryDisk.restored(OLD);
+    DiskCheck check = check(disk);
+    disk.acknowledgeWrite();
+    check.mayUsePeers(List.of(), RING);
+    assertThat(disk.remembersWrites()).isTrue();
+
+    assertThat(check.mayUsePeers(List.of(current(BOB)), RING)).isTrue();
+    assertThat(disk.warnings()).isOne();
+  }
+
+  @Test
+  void keepsBackupWithoutMarkWhileItsTimeIsRecent() {
+    MemoryDisk disk = MemoryDisk.restored(ReapMark.FIRST);
+    disk.becomeCurrentByTime();
+
+    assertThat(check(disk).mayUsePeers(List.of(current(BOB)), RING)).isTrue();
+    assertThat(disk.mark()).isEqualTo(new ReapMark(7, 7));
+    assertThat(disk.warnings()).isZero();
   }
 
   private static DiskCheck check(OwnDisk disk) {

@@ -11,9 +11,32 @@ final class MemoryDisk implements OwnDisk {
   private boolean isServing;
   private boolean isParticipant = true;
   private boolean hasAcknowledgedWrites;
+  private boolean isRestored;
+  private boolean isCurrentByTime;
+  private boolean remembersWrites;
+  private int warnings;
 
   MemoryDisk(ReapMark mark) {
     this.mark = mark;
+  }
+
+  static MemoryDisk restored(ReapMark mark) {
+    MemoryDisk disk = new MemoryDisk(mark);
+    disk.isRestored = true;
+    return disk;
+  }
+
+  void becomeCurrentByTime() {
+    isCurrentByTime = true;
+  }
+
+  boolean remembersWrites() {
+    return remembersWrites;
+  }
+
+  /** The number of reports that outdated data stays. */
+  int warnings() {
+    return warnings;
   }
 
   void takePart(boolean now) {
@@ -46,6 +69,36 @@ final class MemoryDisk implements OwnDisk {
   @Override
   public boolean isEmptied() {
     return false;
+  }
+
+  @Override
+  public boolean isRestored() {
+    return isRestored;
+  }
+
+  @Override
+  public boolean isCurrentByTime() {
+    return isCurrentByTime;
+  }
+
+  @Override
+  public int replicas() {
+    return 3;
+  }
+
+  @Override
+  public void rememberWrites() {
+    remembersWrites = hasAcknowledgedWrites;
+  }
+
+  @Override
+  public void hold() {
+    isServing = false;
+  }
+
+  @Override
+  public void keepOutdated() {
+    warnings++;
   }
 
   @Override

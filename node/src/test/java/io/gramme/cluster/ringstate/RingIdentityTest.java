@@ -14,6 +14,7 @@ import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -58,6 +59,55 @@ class RingIdentityTest {
         .isPresent()
         .isEqualTo(gained("disk-of-cat", "disk-of-bob", "disk-of-ann").id());
     assertThat(proposal(gained, bob, cat)).isEmpty();
+  }
+
+  @Test
+  void restoredRingExcludesItsOriginalInBothDirections() {
+    for (RingState original : List.of(RELEASED, gained("x"), created(descriptor(ANN, 1)))) {
+      RingState restored = restored(original, 1);
+      assertThat(restored.merge(original.everything())).isSameAs(restored);
+      assertThat(original.merge(restored.everything())).isSameAs(original);
+      assertThat(restored.ring()).isEqualTo(original.ring());
+      assertThat(original.identity().remedyBeside(restored.identity())).contains("gramme.seeds");
+    }
+  }
+
+  @Test
+  void membersThatAreRestoredApartTakeTheIdOfTheFirst() {
+    RingState first = restored(RELEASED, 1);
+    RingState later = restored(gained("x"), 2);
+    assertThat(later.merge(first.everything()).id()).isEqualTo(first.id());
+    assertThat(first.merge(later.everything()).id()).isEqualTo(first.id());
+  }
+
+  @Test
+  void restoredRingExcludesFurtherRestoresOnceAllMembersHaveMet() {
+    RingState open = restored(RELEASED, 2);
+    ProbeAnswer bob = answer(BOB, open, FormatVersions.OURS);
+    assertThat(proposal(open, bob)).isEmpty();
+    assertThat(proposal(open, bob, answer(CAT, restored(RELEASED, 3), FormatVersions.OURS)))
+        .isEmpty();
+
+    RingState closed =
+        open.merge(proposal(open, bob, answer(CAT, open, FormatVersions.OURS)).orElseThrow());
+
+    assertThat(closed.id()).isEqualTo(open.id());
+    assertThat(open.merge(closed.everything()).identity()).isEqualTo(closed.identity());
+    assertThat(closed.merge(open.everything()).identity().isOpen()).isFalse();
+    for (int second : new int[] {1, 3})
+      assertThat(closed.identity().excludes(restored(RELEASED, second).identity())).isTrue();
+  }
+
+  /** The original can still run at the address of the backup. */
+  @Test
+  void acceptsRestoredMemberWithoutAskingItsAddressInTheBackup() {
+    var moved = new NodeDescriptor(BOB, 100, "", "trial:8098", "other", 2);
+    assertThat(RULES.checkIdentity(restored(RELEASED, 1), moved))
+        .isInstanceOf(AddressBook.Accepted.class);
+  }
+
+  private static RingState restored(RingState original, int second) {
+    return RingState.BLANK.merge(original.afterRestore(Instant.ofEpochSecond(second), -second));
   }
 
   /** Each proposal has seen one other disk, and one member has made none. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.RingIdentity;
 import io.gramme.documents.BackupState;
 import io.gramme.documents.BackupState.State;
 import io.gramme.service.AdminResult;
@@ -91,6 +92,7 @@ class BackupServiceTest {
                 false,
                 Optional.of(Instant.ofEpochSecond(millis / 1_000)));
         latest = backup.run(options, millis, any -> {}, () -> false).manifest().name();
+        backup.repository().pruneBeside(latest, Backups.KEEP_ALL);
       }
       BackupService service = service(List.of(backup), Long.MAX_VALUE);
       List<String> all = service.withFolder().backups();
@@ -140,7 +142,7 @@ class BackupServiceTest {
       NodeBackup backup = what(directory, hints).get(0);
       backUp(backup, 2_000, 1);
       backUp(backup, 1_000, 1);
-      assertThat(backup.repository().newestComplete(Instant.now()))
+      assertThat(backup.repository().newestComplete(RingIdentity.NONE, Instant.now()))
           .contains(Instant.ofEpochMilli(1_000));
     }
   }

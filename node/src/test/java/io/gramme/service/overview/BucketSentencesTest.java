@@ -185,6 +185,20 @@ class BucketSentencesTest {
   }
 
   @Test
+  void reportsKeysWithTwoReplicasWhenTwoMembersHaveLostData() {
+    three.with(bucket("cache"), Map.of("n_val", 2)).reporting("bob", "lost_data_millis", 1);
+    assertThat(three.document().problems()).isEmpty();
+    three.reporting("cat", "lost_data_millis", 1);
+    assertThat(three.document().toString()).contains("Keys with few replicas may be lost");
+  }
+
+  @Test
+  void warnsOfOutdatedDataThatAMemberHasKept() {
+    three.reporting("bob", "kept_outdated_millis", 1);
+    assertThat(three.problem("outdated_data_kept").severity()).isEqualTo(Severity.WARNING);
+  }
+
+  @Test
   void damageStaysWarningWhenKeysHaveOneReplica() {
     three.with(bucket("cache"), Map.of("n_val", 1)).reporting("bob", "damage_millis", 1);
     assertThat(three.problem("data_damaged").severity()).isEqualTo(Severity.WARNING);

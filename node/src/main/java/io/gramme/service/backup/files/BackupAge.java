@@ -1,5 +1,6 @@
 package io.gramme.service.backup.files;
 
+import io.gramme.core.model.ReapMark;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -52,6 +53,38 @@ public record BackupAge(long takenMillis, Duration behind, Standing standing) {
         standing(backup, all));
   }
 
+  /**
+   * The reap mark of a backup among the others of its ring. A busy ring reaps during a run, so the
+   * marks of its members differ although their backups belong together. This mark therefore
+   * consists of times: the backup has the deletes until its run, and knows the reapings before its
+   * run.
+   *
+   * <p>A backup without a run belongs to those that can have followed it without a pause. Until the
+   * grace period has passed, the ring reaps no later delete. One without a history can know any
+   * reaping.
+   *
+   * @param members the number of members of its ring
+   */
+  static ReapMark markOf(BackupManifest backup, int members) {
+    long beginMillis = backup.run().map(Instant::toEpochMilli).orElse(backup.takenMillis());
+    long othersMillis =
+        Math.min(members * (latestEnd(backup) - backup.takenMillis()), LONGEST_BACKUP.toMillis());
+    long untilMillis =
+        backup.run().isPresent()
+            ? beginMillis
+            : beginMillis + othersMillis + backup.ringInfo().graceMillis();
+    long reapedMillis = backup.history().map(BackupHistory::reapedMillis).orElse(beginMillis);
+    return new ReapMark(Math.max(1, untilMillis), Math.min(beginMillis, reapedMillis));
+  }
+
+  /**
+   * Whether one of the backups is outdated, and the others lack tombstones that it can lack too.
+   */
+  static boolean canReviveKeys(BackupManifest backup, Collection<BackupManifest> all) {
+    return of(backup, all).isOutdated()
+        && all.stream().anyMatch(each -> markOf(backup, 0).isOlderThan(markOf(each, 0).agreed()));
+  }
+
   /** Whether its member has missed the last backups. */
   public boolean isOutdated() {
     return standing != Standing.CURRENT;
@@ -92,9 +125,10 @@ public record BackupAge(long takenMillis, Duration behind, Standing standing) {
     return backup.takenMillis() + Duration.ofSeconds(seconds).toMillis();
   }
 
-  /** {@link #behind} as text for operators. */
-  String text() {
-    if (behind.toMinutes() < 2) return behind.toSeconds() + " s";
-    return behind.toHours() < 2 ? behind.toMinutes() + " min" : behind.toHours() + " h";
+  /** An age as text for operators. */
+  public static String text(Duration age) {
+    if (age.toMinutes() < 2) return age.toSeconds() + " s";
+    if (age.toDays() >= 3) return age.toDays() + " days";
+    return age.toHours() < 2 ? age.toMinutes() + " min" : age.toHours() + " h";
   }
 }

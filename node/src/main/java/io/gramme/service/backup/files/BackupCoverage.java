@@ -78,7 +78,7 @@ public record BackupCoverage(
         case EARLIER_RUN -> "it belongs to an earlier run of backup --all";
         case BEFORE_PAUSE ->
             "it is "
-                + age.text()
+                + BackupAge.text(age.behind())
                 + " older than the newest, and not from the same run of backup --all";
         case CURRENT -> "another backup has a newer ring";
       };

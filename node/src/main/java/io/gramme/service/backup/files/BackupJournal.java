@@ -11,9 +11,11 @@ import io.gramme.cluster.buckets.BucketKeeper;
 import io.gramme.cluster.buckets.PlacedEntry;
 import io.gramme.cluster.ringstate.AdoptedMigration;
 import io.gramme.cluster.ringstate.EncodedRingDelta;
+import io.gramme.cluster.ringstate.RingDelta;
 import io.gramme.cluster.ringstate.RingKeeper;
 import io.gramme.cluster.ringstate.RingState;
 import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.model.Blob;
 import io.gramme.storage.journal.JournalEvents;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,6 +25,7 @@ import java.util.List;
 /** The ring, the users and the changes of bucket properties in the journal of a backup. */
 record BackupJournal(RingState state, AccessEntries access, List<PlacedEntry> changes) {
 
+  private static final String RING_EVENT = "io.gramme.membership.RingPage";
   private static final String FIRST_RING_EVENT = "io.gramme.membership.RingKeeper$Adopted";
 
   /** Journals of earlier versions contain property names of this length. */
@@ -45,10 +48,7 @@ record BackupJournal(RingState state, AccessEntries access, List<PlacedEntry> ch
   static BackupJournal read(Path root) throws IOException {
     JournalEvents journal = new JournalEvents(root);
     return new BackupJournal(
-        journal.fold(
-            RingKeeper.PATH,
-            RingState.BLANK,
-            (state, event) -> state.merge(ringDelta(event).decoded())),
+        ringIn(root),
         journal.fold(
             AccessKeeper.PATH,
             AccessEntries.EMPTY,
@@ -60,6 +60,21 @@ record BackupJournal(RingState state, AccessEntries access, List<PlacedEntry> ch
               changes.addAll(decoded(event, BucketKeeper.Adopted.class).entries());
               return changes;
             }));
+  }
+
+  /** The ring alone. Throws like {@link #read}. */
+  static RingState ringIn(Path root) throws IOException {
+    return new JournalEvents(root)
+        .fold(
+            RingKeeper.PATH,
+            RingState.BLANK,
+            (state, event) -> state.merge(ringDelta(event).decoded()));
+  }
+
+  /** Makes a delta the whole ring state of a restored directory. */
+  static void replaceRing(Path root, RingDelta ring) throws IOException {
+    Blob bytes = Blob.wrap(CBOR.writeValueAsBytes(EncodedRingDelta.of(ring)));
+    new JournalEvents(root).replace(RingKeeper.PATH, new JournalEvents.Event(RING_EVENT, bytes));
   }
 
   private static EncodedRingDelta ringDelta(JournalEvents.Event event) {

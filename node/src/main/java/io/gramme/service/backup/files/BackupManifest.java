@@ -35,6 +35,7 @@ import java.util.stream.IntStream;
  * @param takenMillis the start of the backup, in milliseconds since 1970
  * @param run the start of the {@code backup --all} that has requested it, by the clock of the
  *     command
+ * @param history empty up to version 0.5.0
  * @param files the files in the order of their copies; no name contains a line break
  */
 public record BackupManifest(
@@ -43,6 +44,7 @@ public record BackupManifest(
     RingInfo ringInfo,
     long takenMillis,
     Optional<Instant> run,
+    Optional<BackupHistory> history,
     List<Entry> files) {
 
   /** The format that every version reads. */
@@ -151,14 +153,14 @@ public record BackupManifest(
     files = List.copyOf(files);
   }
 
-  /** A backup that every version reads. */
+  /** A backup as the first version wrote it. */
   public BackupManifest(
       Origin origin,
       RingInfo ringInfo,
       long takenMillis,
       Optional<Instant> run,
       List<Entry> files) {
-    this(FORMAT, origin, ringInfo, takenMillis, run, files);
+    this(FORMAT, origin, ringInfo, takenMillis, run, Optional.empty(), files);
   }
 
   /** The format for a directory. Released versions write the first one also for data types. */
@@ -219,6 +221,7 @@ public record BackupManifest(
     run.ifPresent(start -> body.append(RUN + "=").append(start.toEpochMilli()).append('\n'));
     if (format > CONSISTENT_FORMAT)
       body.append(CONSISTENT + "=").append(ringInfo.hasConsistentTypes()).append('\n');
+    history.map(BackupHistory::text).ifPresent(body::append);
     body.append(FILLED.text(ringInfo.filled().counts()));
     for (Entry file : files)
       body.append(FILE)
@@ -291,6 +294,7 @@ public record BackupManifest(
             Boolean.parseBoolean(fields.get(CONSISTENT))),
         Long.parseLong(field(fields, "taken")),
         Optional.ofNullable(fields.get(RUN)).map(Long::parseLong).map(Instant::ofEpochMilli),
+        BackupHistory.parse(fields),
         files);
   }
 

@@ -1,5 +1,6 @@
 package io.gramme.service.backup.files;
 
+import io.gramme.core.ring.RingIdentity;
 import io.gramme.service.backup.files.BackupManifest.Entry;
 import io.gramme.storage.DirectoryLock;
 import io.gramme.storage.engine.DirectoryRefusedException;
@@ -112,6 +113,11 @@ public record BackupRepository(Path folder) {
     }
   }
 
+  /** The readable backups, newest first. Throws like {@link #manifests}. */
+  List<StoredBackup> backups() {
+    return manifests().stream().flatMap(each -> StoredBackup.read(each).stream()).toList();
+  }
+
   private StorageFailedException unreadable(IOException cause) {
     String reason =
         cause instanceof AccessDeniedException
@@ -121,14 +127,15 @@ public record BackupRepository(Path folder) {
   }
 
   /**
-   * The start time of the newest backup whose manifest is undamaged, and whose files all exist with
-   * their lengths; empty without one. It does not read the files.
+   * The start time of the newest backup of a history whose manifest is undamaged, and whose files
+   * all exist with their lengths; empty without one. It does not read the records.
    *
    * @throws StorageFailedException if the folder cannot be read
    */
-  public Optional<Instant> newestComplete(Instant now) {
+  public Optional<Instant> newestComplete(RingIdentity ring, Instant now) {
     List<Path> newestFirst = manifests();
     for (Path each : newestFirst.subList(0, Math.min(MAX_SEARCHED, newestFirst.size()))) {
+      if (StoredBackup.read(each).filter(it -> it.ring().isSameHistory(ring)).isEmpty()) continue;
       try {
         BackupManifest backup = BackupManifest.read(each);
         BackupCheck.requireComplete(backup, this);
@@ -200,50 +207,29 @@ public record BackupRepository(Path folder) {
   }
 
   /**
-   * Deletes all backups except the newest, and the files that no manifest names. If a manifest is
-   * unreadable, its files are unknown, so no file is deleted.
+   * Deletes the files that no manifest names.
    *
-   * @param latest the backup that was just made; it stays, also if the clock was set back
-   * @param backups the number of backups that stay, at least 1; those of one run count as one
-   * @return the number of deleted backups
+   * @throws DirectoryRefusedException if a manifest is unreadable; its files are unknown, so all
+   *     stay
    */
-  int prune(BackupManifest latest, int backups) throws IOException {
-    Path own = manifestOf(latest.name());
-    Set<String> kept = new HashSet<>(Set.of(runOf(own)));
-    List<Path> old = new ArrayList<>();
-    for (Path each : manifests()) {
-      String run = runOf(each);
-      if (kept.size() < backups) kept.add(run);
-      if (!kept.contains(run)) old.add(each);
-    }
-    for (Path each : old) Files.delete(each);
-    new DurableFolder(folder).sync();
+  void deleteUnnamedFiles() throws IOException {
     Set<String> named = new HashSet<>();
     for (Path each : manifests())
       for (Entry file : BackupManifest.read(each).files()) named.add(file.sha256());
     for (Path file : new DurableFolder(files()).files(SUM))
       if (!named.contains(file.getFileName().toString())) Files.delete(file);
-    return old.size();
-  }
-
-  /** A command for all members can make several backups of each. */
-  private static String runOf(Path manifest) {
-    try {
-      return BackupManifest.read(manifest).run().map(Instant::toString).orElse(manifest.toString());
-    } catch (DirectoryRefusedException | StorageFailedException unreadable) {
-      return manifest.toString();
-    }
   }
 
   /**
-   * Deletes all backups except the newest, if a backup is still complete. The call blocks.
+   * Ends a complete {@code backup --all}, if its backup is undamaged: it deletes the backups that
+   * are older than a number of such runs. The call blocks.
    *
    * @param latest the name of that backup, which stays
    * @return the number of deleted backups
    * @throws DirectoryRefusedException if that backup is missing or incomplete, or another is active
    * @throws StorageFailedException if the disk fails
    */
-  public int pruneBeside(String latest, int backups) {
+  public int pruneBeside(String latest, int runs) {
     if (!manifests().contains(manifestOf(latest)))
       throw new DirectoryRefusedException(folder + " has no backup " + latest);
     try {
@@ -251,7 +237,7 @@ public record BackupRepository(Path folder) {
       try {
         BackupManifest manifest = BackupManifest.read(manifestOf(latest));
         BackupCheck.requireComplete(manifest, this);
-        return prune(manifest, backups);
+        return BackupRetention.of(this, manifest).keepCompleteRuns(runs);
       } finally {
         lock.close();
       }

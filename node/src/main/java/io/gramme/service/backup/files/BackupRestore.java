@@ -1,5 +1,8 @@
 package io.gramme.service.backup.files;
 
+import io.gramme.cluster.ringstate.RingState;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.model.ReapMark;
 import io.gramme.service.backup.files.BackupManifest.Entry;
 import io.gramme.storage.BootId;
 import io.gramme.storage.DirectoryMarks;
@@ -39,13 +42,28 @@ import java.util.stream.Stream;
  * its "not found" does not count until it was compared with its peers. Its users and bucket
  * properties may be outdated, so the journal has a {@link PartialMark}.
  *
+ * <p>Its reap mark is that of the backup, so the ring judges its age when they meet, however late
+ * that is. After a restore of the whole ring, its journal has the identity of a new history.
+ *
  * <p>The identity is written last. The node does not start on a database without an identity, so a
  * partial restore is never used.
  *
  * @param manifest the manifest file of the backup
  * @param root the data directory, which must be empty or missing; see {@link RestoreTarget}
+ * @param isForced whether the data stays even if it is older than a reaped delete
  */
-public record BackupRestore(Path manifest, Path root) {
+public record BackupRestore(Path manifest, Path root, Extent extent, boolean isForced) {
+
+  /** What the operator restores. */
+  public enum Extent {
+    ONE_NODE,
+    WHOLE_RING
+  }
+
+  /** The restore of one node of a ring that continues. */
+  public BackupRestore(Path manifest, Path root) {
+    this(manifest, root, Extent.ONE_NODE, false);
+  }
 
   /**
    * Restores the directory, and verifies every file.
@@ -71,9 +89,9 @@ public record BackupRestore(Path manifest, Path root) {
         requireUsable(backup);
         var marks =
             DirectoryMarks.ofStopped(root, newIdentity(backup, now, randomness), randomness);
-        marks.apply(Loss.RESTORE, "the store was restored from the backup " + backup.name());
-        ReapMarkFile.create(root);
-        new PartialMark(root).setRestored();
+        marks.apply(Loss.RESTORE, DirectoryMarks.RESTORED + backup.name());
+        if (extent == Extent.WHOLE_RING) beginHistory(backup, now, randomness);
+        else continueHistory(backup);
         Path hints = root.resolve("hints");
         prepareForIdentity(hints);
         newIdentity(backup, now, randomness).writeTo(new DurableFile(hints.resolve("identity")));
@@ -93,17 +111,27 @@ public record BackupRestore(Path manifest, Path root) {
     }
   }
 
-  /**
-   * Lets the restored node serve with the users and bucket properties of its backup, without a
-   * confirmation by a member. No member has later ones after a restore of all nodes.
-   *
-   * @throws StorageFailedException if the disk fails
-   */
-  public void trustJournal() {
+  private void continueHistory(BackupManifest backup) throws IOException {
+    new PartialMark(root).setRestored();
+    if (isForced) ReapMarkFile.create(root, ReapMark.NEW);
+    else if (backup.history().isPresent())
+      ReapMarkFile.create(
+          root, ReapMark.FIRST.merge(new ReapMark(backup.history().get().reapMark(), 0)));
+    else ReapMarkFile.createByTime(root, backup.takenMillis() + backup.ringInfo().graceMillis());
+  }
+
+  /** No member has later users or bucket properties, so the journal needs no confirmation. */
+  private void beginHistory(BackupManifest backup, Instant now, LongSupplier randomness)
+      throws IOException {
     try {
-      new PartialMark(root).clear();
-    } catch (IOException e) {
-      throw new StorageFailedException("restoring " + root + ": " + e, e);
+      RingState state = BackupJournal.ringIn(root);
+      if (!state.isBlank())
+        BackupJournal.replaceRing(root, state.afterRestore(now, (int) randomness.getAsLong()));
+      ReapMark mark = BackupAge.markOf(backup, state.addresses().entries().size());
+      ReapMarkFile.create(
+          root, isForced ? new ReapMark(Math.max(mark.stored(), now.toEpochMilli()), 0) : mark);
+    } catch (MalformedBytesException e) {
+      throw BackupCheck.refusal(backup, List.of(e.getMessage()));
     }
   }
 

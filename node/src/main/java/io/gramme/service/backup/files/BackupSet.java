@@ -35,7 +35,8 @@ import java.util.function.LongConsumer;
  * not with their size. Not thread-safe.
  *
  * <p>It leaves out the backup of a former member, unless the operator has named it. That backup
- * stays in a shared folder, and has keys that the ring has deleted and reaped since.
+ * stays in a shared folder, and has keys that the ring has deleted and reaped since. The same holds
+ * for a member's backup that is older than a reaping, unless the operator has named its file.
  */
 public final class BackupSet implements AutoCloseable {
 
@@ -57,6 +58,8 @@ public final class BackupSet implements AutoCloseable {
   private final WorkFolder work;
   private final Map<Path, UnpackedBackup> opened = new LinkedHashMap<>();
   private final SortedMap<NodeId, Path> leftOut = new TreeMap<>();
+  private final List<String> notes = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
   private final BucketHistory history = new BucketHistory();
   private RingState state = RingState.BLANK;
 
@@ -97,7 +100,9 @@ public final class BackupSet implements AutoCloseable {
       List<Path> manifests = selection.manifests();
       for (int i = 0; i < manifests.size(); i++)
         set.add(manifests.get(i), set.work.path().resolve("backup-" + i), listener, whenDamaged);
+      set.notes.addAll(selection.otherHistories());
       set.leaveOutFormerMembers(selection);
+      set.leaveOutOutdated(selection);
       return set;
     } catch (RuntimeException | Error e) {
       set.close();
@@ -121,7 +126,7 @@ public final class BackupSet implements AutoCloseable {
     }
     opened.put(manifest, backup);
     RingState own = backup.state();
-    if (state.identity().excludes(own.identity()))
+    if (!state.isBlank() && !own.isBlank() && !state.identity().isSameHistory(own.identity()))
       throw new DirectoryRefusedException(
           manifest
               + " belongs to another ring than the backups before it. Name the backups of one"
@@ -139,6 +144,32 @@ public final class BackupSet implements AutoCloseable {
     opened.values().forEach(each -> leftOut.remove(each.node()));
   }
 
+  private void leaveOutOutdated(BackupSelection selection) {
+    Map<Path, BackupManifest> all = backups();
+    all.forEach(
+        (manifest, backup) -> {
+          if (isOfFormerMember(opened.get(manifest))
+              || !BackupAge.canReviveKeys(backup, all.values())) return;
+          String fact =
+              "backup of "
+                  + backup.origin().node()
+                  + " is older than deletes that the ring has reaped";
+          if (selection.namedFiles().contains(manifest)) {
+            warnings.add("the " + fact + ", so deleted keys can return from " + manifest + ".");
+            return;
+          }
+          notes.add(
+              "The %s, and is left out. If it has the only copy of keys, also name %s; deleted keys can then return."
+                  .formatted(fact, manifest));
+          opened.remove(manifest).close();
+        });
+  }
+
+  /** A warning for operators on each named backup of a member that can bring deleted keys back. */
+  public List<String> warnings() {
+    return List.copyOf(warnings);
+  }
+
   private boolean isOfFormerMember(UnpackedBackup backup) {
     return backup.state().ring().isPresent()
         && state.ring().filter(ring -> !ring.participants().contains(backup.node())).isPresent();
@@ -153,7 +184,7 @@ public final class BackupSet implements AutoCloseable {
 
   /** Sentences for operators that name each backup that is left out, and how to include it. */
   public List<String> leftOutSentences() {
-    List<String> sentences = new ArrayList<>();
+    List<String> sentences = new ArrayList<>(notes);
     leftOut.forEach(
         (node, manifest) ->
             sentences.add(

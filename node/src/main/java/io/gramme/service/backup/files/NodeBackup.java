@@ -1,5 +1,7 @@
 package io.gramme.service.backup.files;
 
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.ring.RingIdentity;
 import io.gramme.service.backup.files.BackupManifest.Entry;
 import io.gramme.service.backup.files.BackupManifest.Origin;
 import io.gramme.service.backup.files.BackupManifest.RingInfo;
@@ -7,6 +9,7 @@ import io.gramme.storage.DataDirectory;
 import io.gramme.storage.DirectoryLock;
 import io.gramme.storage.Identity;
 import io.gramme.storage.engine.DirectoryRefusedException;
+import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.DurableFolder;
 import io.gramme.storage.files.FileOwner;
@@ -17,6 +20,7 @@ import io.gramme.storage.journal.JournalCopy;
 import io.gramme.storage.records.DatabaseSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -94,13 +98,15 @@ public record NodeBackup(
    * @param writesPausedMicros the maximum pause of writes to records or hints
    * @param compactionsPausedMicros the maximum pause of compactions
    * @param pruned the number of deleted old backups
+   * @param ofOtherHistories the number of backups in the repository that no command deletes
    */
   public record Result(
       BackupManifest manifest,
       long written,
       long writesPausedMicros,
       long compactionsPausedMicros,
-      int pruned) {}
+      int pruned,
+      int ofOtherHistories) {}
 
   private static final String STAGING = "backup-staging";
   private static final String FAILED_WRITES = "failed-writes";
@@ -142,9 +148,18 @@ public record NodeBackup(
       }
     } catch (IOException e) {
       throw new StorageFailedException(
-          "backing up to " + repository.folder() + ": " + FileOwner.explain(e, repository.folder()),
-          e);
+          "backing up to " + repository.folder() + ": " + explain(e), e);
     }
+  }
+
+  private String explain(IOException failure) {
+    Path existing = repository.folder().toAbsolutePath();
+    while (!Files.exists(existing, LinkOption.NOFOLLOW_LINKS)) existing = existing.getParent();
+    return Files.isDirectory(existing)
+        ? FileOwner.explain(failure, repository.folder())
+        : "the folder cannot be created, because "
+            + existing
+            + " is a file or a broken link. Move that away, or correct gramme.backup.dir";
   }
 
   private Result run(
@@ -164,6 +179,9 @@ public record NodeBackup(
             !isFounder && !directory.pendingRepairs().isEmpty());
     OwnerOnly.createDirectory(staging);
     new JournalCopy(root).copyTo(staging);
+    // A disk has each tombstone before the mark of its reaping, so the mark precedes the records.
+    BackupHistory history =
+        new BackupHistory(ringIn(staging), directory.reapMark().stored(), directory.reapedMillis());
     DatabaseSnapshot.PauseTimes ofHints =
         hints.copyDatabase(staging.resolve("hints").resolve("db"));
     DatabaseSnapshot.PauseTimes ofRecords = directory.copyDatabase(staging.resolve("db"));
@@ -176,15 +194,32 @@ public record NodeBackup(
         BackupManifest.formatOf(
             Identity.readFrom(new DurableFile(root.resolve("identity"))).format());
     BackupManifest manifest =
-        new BackupManifest(format, origin, options.ringInfo(), takenMillis, options.run(), files);
+        new BackupManifest(
+            format,
+            origin,
+            options.ringInfo(),
+            takenMillis,
+            options.run(),
+            Optional.of(history),
+            files);
     repository.publish(manifest);
-    int pruned = repository.prune(manifest, options.backups());
+    BackupRetention retention = BackupRetention.of(repository, manifest);
+    int pruned = retention.keepNewest(options.backups());
     return new Result(
         manifest,
         shelving.written,
         micros(Math.max(ofHints.writesPausedNanos(), ofRecords.writesPausedNanos())),
         micros(Math.max(ofHints.compactionsPausedNanos(), ofRecords.compactionsPausedNanos())),
-        pruned);
+        pruned,
+        retention.ofOtherHistories());
+  }
+
+  private static RingIdentity ringIn(Path staging) throws IOException {
+    try {
+      return BackupJournal.ringIn(staging).identity();
+    } catch (MalformedBytesException e) {
+      throw new StoreDamagedException("the journal has an unreadable ring: " + e.getMessage());
+    }
   }
 
   private static long micros(long nanos) {

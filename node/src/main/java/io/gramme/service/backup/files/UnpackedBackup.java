@@ -77,7 +77,7 @@ record UnpackedBackup(
     }
   }
 
-  private static void unpack(Entry file, Path source, Path root) throws IOException {
+  static void unpack(Entry file, Path source, Path root) throws IOException {
     Path target = root.resolve(file.path());
     Files.createDirectories(target.getParent());
     if (file.path().matches("(hints/)?db/" + FolderInspection.TABLES) && isLinked(source, target))

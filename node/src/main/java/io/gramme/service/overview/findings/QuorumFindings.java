@@ -4,22 +4,18 @@ import io.gramme.core.model.RequestFailure;
 import io.gramme.documents.overview.Problem;
 import io.gramme.documents.overview.Problem.Severity;
 import io.gramme.service.overview.findings.BucketFacts.WithoutEffect;
-import io.gramme.storage.LostDataFile;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** Finds the problems of bucket properties, and of the connections between running members. */
 record QuorumFindings(ClusterState cluster, RingHealth ring) {
-
-  private static final long LOSS_MILLIS = TimeUnit.DAYS.toMillis(1);
 
   List<Problem> problems() {
     List<Problem> found = new ArrayList<>();
     addHighQuorums(found, ring.buckets().alwaysFailing());
     addDisconnected(found);
     addRaised(found, ring.buckets().raised());
-    for (MemberState member : cluster.members()) addLostKeys(found, member);
+    found.addAll(new LossFindings(cluster, ring).problems());
     addWithoutEffect(found, ring.buckets().withoutEffect());
     return found;
   }
@@ -79,28 +75,6 @@ record QuorumFindings(ClusterState cluster, RingHealth ring) {
                 : "Until anti-entropy has copied them, only the former replicas count.",
             "This ends when all members run and have compared their partitions. Show the members:",
             cluster.commandLine().command("members")));
-  }
-
-  /** The repair of the other keys ends without a trace of those with one replica. */
-  private void addLostKeys(List<Problem> found, MemberState member) {
-    long atMillis = member.report().lostDataMillis();
-    List<String> single = ring.buckets().singleReplica();
-    if (atMillis == 0 || cluster.nowMillis() - atMillis > LOSS_MILLIS || single.isEmpty()) return;
-    found.add(
-        new Problem(
-            Severity.WARNING,
-            "keys_lost",
-            List.of(member.id()),
-            atMillis,
-            member.id() + " has returned with an empty or older disk.",
-            "Keys with one replica may be lost, in " + Names.first(single) + ".",
-            "Restore them from a backup, or write them again. This warning ends after a day, or"
-                + " when you delete the file "
-                + LostDataFile.NAME
-                + " in the data directory of "
-                + member.id()
-                + ". Show how to restore:",
-            cluster.commandLine().program() + " help restore"));
   }
 
   /** Clients may store properties of their own on purpose. */

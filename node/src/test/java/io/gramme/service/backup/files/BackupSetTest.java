@@ -257,9 +257,10 @@ class BackupSetTest {
 
   @Test
   void refusesBackupsOfTwoRings() throws IOException {
-    backUp("ann", EngineChoice.AUTO, node -> {});
-    backUp("dan", EngineChoice.AUTO, node -> {});
-    assertThatThrownBy(this::open).hasMessageContaining("belongs to another ring");
+    Path ann = backUp("ann", EngineChoice.AUTO, node -> {});
+    Path dan = backUp("dan", EngineChoice.AUTO, node -> {});
+    assertThatThrownBy(this::open).hasMessageContaining("belong to several rings");
+    assertThatThrownBy(() -> open(ann, dan)).hasMessageContaining("belongs to another ring");
   }
 
   @Test

@@ -313,6 +313,7 @@ class NodeBackupTest {
             new RingInfo(3, 64, 0, FilledReplicas.UNKNOWN, isConsistent),
             1,
             Optional.empty(),
+            Optional.empty(),
             List.of());
     Path file = Files.writeString(scratch.at("feeds.backup"), backup.text());
     assertThat(BackupManifest.read(file).hasConsistentTypes()).isEqualTo(isConsistent);

@@ -1,0 +1,76 @@
+package io.gramme.service.overview.findings;
+
+import io.gramme.documents.overview.MemberReport;
+import io.gramme.documents.overview.Problem;
+import io.gramme.documents.overview.Problem.Severity;
+import io.gramme.storage.KeptData;
+import io.gramme.storage.LostDataFile;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+
+/** Finds the losses of keys and of deletes that no repair undoes. Each shows for a day. */
+record LossFindings(ClusterState cluster, RingHealth ring) {
+
+  private static final long LOSS_MILLIS = TimeUnit.DAYS.toMillis(1);
+
+  List<Problem> problems() {
+    List<MemberState> emptied = recent(MemberReport::lostDataMillis);
+    List<String> fewer = ring.buckets().fewerReplicas();
+    List<String> buckets =
+        emptied.size() > 1 && !fewer.isEmpty() ? fewer : ring.buckets().singleReplica();
+    List<Problem> found = new ArrayList<>();
+    if (!buckets.isEmpty()) for (MemberState member : emptied) found.add(lostKeys(member, buckets));
+    for (MemberState member : recent(MemberReport::keptOutdatedMillis))
+      found.add(lostDeletes(member));
+    return found;
+  }
+
+  private List<MemberState> recent(ToLongFunction<MemberReport> time) {
+    return cluster.members().stream()
+        .filter(
+            member -> {
+              long atMillis = time.applyAsLong(member.report());
+              return atMillis != 0 && cluster.nowMillis() - atMillis <= LOSS_MILLIS;
+            })
+        .toList();
+  }
+
+  /** The repair of the other keys ends without a trace of these. */
+  private Problem lostKeys(MemberState member, List<String> buckets) {
+    boolean areSingle = buckets.equals(ring.buckets().singleReplica());
+    return new Problem(
+        Severity.WARNING,
+        "keys_lost",
+        List.of(member.id()),
+        member.report().lostDataMillis(),
+        member.id() + " has returned with an empty or older disk.",
+        "Keys with %s may be lost, in %s."
+            .formatted(areSingle ? "one replica" : "few replicas", Names.first(buckets)),
+        "Restore them from a backup, or write them again. "
+            + end(LostDataFile.NAME, member)
+            + " Show how to restore:",
+        cluster.commandLine().program() + " help restore");
+  }
+
+  private Problem lostDeletes(MemberState member) {
+    return new Problem(
+        Severity.WARNING,
+        "outdated_data_kept",
+        List.of(member.id()),
+        member.report().keptOutdatedMillis(),
+        member.id()
+            + " has started from a backup or disk that is older than those of other members.",
+        "It keeps this data, because the others can lack keys. Keys that were deleted since can have returned.",
+        "Delete them again, or restore all members from one run of backup --all. "
+            + end(KeptData.OUTDATED, member)
+            + " Show how to restore:",
+        cluster.commandLine().program() + " help restore");
+  }
+
+  private static String end(String file, MemberState member) {
+    return "This warning ends after a day, or when you delete the file %s in the data directory of %s."
+        .formatted(file, member.id());
+  }
+}

@@ -1,0 +1,52 @@
+package io.gramme.storage;
+
+import io.gramme.storage.files.DurableFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The files about data that stays although it can be older than a reaped delete. Thread-safe. */
+public final class KeptData {
+
+  /** Its time is that at which the node has kept outdated data. The status reads it. */
+  public static final String OUTDATED = "kept-outdated-data";
+
+  private static final Logger LOG = LoggerFactory.getLogger(KeptData.class);
+
+  private final DurableFile outdated;
+  private final DurableFile written;
+
+  KeptData(Path root) {
+    this.outdated = new DurableFile(root.resolve(OUTDATED));
+    this.written = new DurableFile(root.resolve("written-after-restore"));
+  }
+
+  /** Records that deleted keys can return from this directory. It blocks. */
+  public synchronized void recordOutdated() {
+    write(outdated, "This directory has kept data that is older than a reaped delete.");
+  }
+
+  /** The time of {@link #recordOutdated} in milliseconds since 1970, or 0. It reads the disk. */
+  public long outdatedMillis() {
+    return outdated.path().toFile().lastModified();
+  }
+
+  /** Records that no later start may set the restored data aside. It blocks. */
+  public synchronized void recordWrites() {
+    if (!hasWrites()) write(written, "This restored directory has acknowledged writes.");
+  }
+
+  /** Whether any start has called {@link #recordWrites}. It reads the disk. */
+  public boolean hasWrites() {
+    return written.exists();
+  }
+
+  private static void write(DurableFile file, String text) {
+    try {
+      file.replace(text + "\n");
+    } catch (IOException e) {
+      LOG.error("Cannot write {}: {}", file.path(), e.getMessage());
+    }
+  }
+}
