@@ -30,7 +30,8 @@
       ZoneLossTest, BucketViewTest, ClusterViewTest, KeyViewTest,
       ManualChangeFeedTest, ManualClientsTest, ManualConsistentTypesTest, ManualCoverageTest, ManualImportExportTest,
       ManualIndexesTest, ManualInstallTest, ManualJavaClientTest, ManualKeysTest, ManualMeasuringTest, ManualRingLabTest,
-      ManualSessionsTest, ManualTestingTest, ManualTourOfDataTest, ManualTourOfRingTest, ReadmeTest
+      ManualSessionsTest, ManualTestingTest, ManualTourOfDataTest, ManualTourOfRingTest, ManualTrialRestoreTest,
+      ReadmeTest
     </test.in-suites>
   </properties>
 

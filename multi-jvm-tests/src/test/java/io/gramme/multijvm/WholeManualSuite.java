@@ -22,6 +22,7 @@ import org.junit.platform.suite.api.Suite;
   ManualChangeFeedTest.class,
   ManualMeasuringTest.class,
   ManualTestingTest.class,
+  ManualTrialRestoreTest.class,
   ManualTourOfRingTest.class,
   ManualInstallTest.class,
   ManualRingLabTest.class,
