@@ -2,6 +2,7 @@ package io.gramme.service.backup;
 
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.FilledReplicas;
+import io.gramme.cluster.ringstate.MembershipStatus;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingIdentity;
@@ -180,6 +181,10 @@ public final class BackupService implements Backups {
   @Override
   public AdminResult begin(int keep, Optional<Instant> run) {
     if (settings.backup().isEmpty()) return NO_DIRECTORY;
+    // Its data can be outdated, and would become the newest backup of the member.
+    if (view.membershipStatus().kind() == MembershipStatus.Kind.REFUSED)
+      return AdminResult.refused(
+          "the ring has not accepted the data of this node: " + view.membershipStatus().message());
     Thread thread = thread(() -> run(settings.backup().get(0), keep, run));
     Optional<Thread> before = running.get();
     boolean isFree = before.isEmpty() || !before.get().isAlive();

@@ -41,8 +41,8 @@ public interface Backups {
   Optional<CoverageReport> coverage(Members members);
 
   /**
-   * Starts a backup and returns immediately. Rejected while another backup runs, and if no backup
-   * directory is configured.
+   * Starts a backup and returns immediately. Rejected while another backup runs, while the ring has
+   * not accepted this node, and if no backup directory is configured.
    *
    * @param keep number of backups to keep, including the new one, at least 1; older ones are
    *     deleted

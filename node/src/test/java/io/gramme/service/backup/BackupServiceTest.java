@@ -3,6 +3,7 @@ package io.gramme.service.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gramme.cluster.ringstate.MembershipStatus;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.RingIdentity;
 import io.gramme.documents.BackupState;
@@ -102,6 +103,16 @@ class BackupServiceTest {
       service.prune(latest, 2).toCompletableFuture().join();
 
       assertThat(service.withFolder().backups()).isEqualTo(all.subList(0, 3));
+    }
+  }
+
+  @Test
+  void rejectsBackupOfDataThatTheRingHasNotAccepted() {
+    try (DataDirectory directory = open(scratch.resolve("data"), EngineChoice.AUTO);
+        DataDirectory hints = open(scratch.resolve("data/hints"), EngineChoice.AUTO)) {
+      view.publishMembershipStatus(MembershipStatus.COMPARING);
+      assertThat(service(what(directory, hints), Long.MAX_VALUE).begin(1, Optional.empty()))
+          .isInstanceOf(AdminResult.Refused.class);
     }
   }
 
