@@ -66,7 +66,7 @@ public record JournalEvents(Path root) {
     Path journal = root.resolve(JournalCopy.JOURNAL);
     List<EntryChange> all = new ArrayList<>();
     try (Engine entries = new MemoryEngine()) {
-      LevelSalvage.copy(journal, entries);
+      if (Files.isDirectory(journal)) LevelSalvage.copy(journal, entries);
       JournalIndex.replaceEvents(entries, actor, number -> EventFields.of(actor, number, event));
       entries.scan(
           new byte[0], new byte[] {-1}, (key, value) -> all.add(new EntryChange.Put(key, value)));

@@ -9,6 +9,7 @@ import io.gramme.storage.engine.EntryChange;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -61,15 +62,15 @@ final class JournalIndex {
     return events;
   }
 
-  /** Replaces all events of an actor that has had some by one later event. */
+  /** Replaces all events of an actor by one later event. */
   static void replaceEvents(Engine journal, String actor, LongFunction<EventFields> event) {
     JournalIndex index = of(journal);
     int number =
         index.names.entrySet().stream()
             .filter(each -> each.getValue().equals(actor))
+            .map(Map.Entry::getKey)
             .findFirst()
-            .orElseThrow(() -> new MalformedBytesException("the journal has no actor " + actor))
-            .getKey();
+            .orElse(Math.max(FIRST_ACTOR, greatest(index.names) + 1));
     long next =
         1
             + Math.max(

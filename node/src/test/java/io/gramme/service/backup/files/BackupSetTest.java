@@ -40,12 +40,14 @@ import io.gramme.storage.engine.FolderInspection;
 import io.gramme.storage.files.FileBytes;
 import io.gramme.storage.files.FileThrottle;
 import io.gramme.storage.journal.JournalCopy;
+import io.gramme.storage.journal.JournalEvents;
 import io.gramme.storage.records.HintStore;
 import io.gramme.storage.records.RecordCursor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -64,6 +66,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("cluster")
 class BackupSetTest {
@@ -261,6 +264,57 @@ class BackupSetTest {
     Path dan = backUp("dan", EngineChoice.AUTO, node -> {});
     assertThatThrownBy(this::open).hasMessageContaining("belong to several rings");
     assertThatThrownBy(() -> open(ann, dan)).hasMessageContaining("belongs to another ring");
+  }
+
+  /** The ring of ann is an event, and that of dan a snapshot. */
+  @ParameterizedTest
+  @ValueSource(strings = {"ann", "dan"})
+  void restoreOfWholeRingChangesOnlyTheIdentityInTheJournal(String node) throws IOException {
+    Path manifest = backUp(node, EngineChoice.AUTO, any -> {});
+    BackupJournal before = BackupJournal.read(scratch.resolve(node));
+    Path root = scratch.resolve("restored");
+
+    new BackupRestore(manifest, root, BackupRestore.Extent.WHOLE_RING, false)
+        .restore(random::nextLong, Instant.now(), bytes -> {});
+
+    BackupJournal after = BackupJournal.read(root);
+    assertThat(after.state().identity().excludes(before.state().identity())).isTrue();
+    assertThat(after.state().ring()).isEqualTo(before.state().ring());
+    assertThat(after.changes()).hasSameSizeAs(before.changes());
+    int ringEvents = new JournalEvents(root).fold("ring", 0, (count, event) -> count + 1);
+    assertThat(ringEvents).isOne();
+  }
+
+  @Test
+  void readsTheHistoryOfAnEarlierBackupFromItsJournal() throws IOException {
+    asOfEarlierVersion(backUp("ann", EngineChoice.AUTO, node -> {}), 1);
+    asOfEarlierVersion(backUp("dan", EngineChoice.AUTO, node -> {}), 2);
+    assertThatThrownBy(this::selection).hasMessageContaining("belong to several rings");
+  }
+
+  @Test
+  void leavesOutBackupThatCanReviveKeysUnlessItsFileIsNamed() throws IOException {
+    Path old = backUp("ann", EngineChoice.AUTO, node -> node.putRange(0, 1, Value.text("gone")));
+    asOfEarlierVersion(backUp("bob", EngineChoice.AUTO, node -> {}), 86_400_000);
+
+    try (BackupSet set = open()) {
+      assertThat(contents(set)).isEmpty();
+      assertThat(set.leftOutSentences()).singleElement().asString().contains(old.toString());
+    }
+    try (BackupSet set = open(old)) {
+      assertThat(contents(set)).hasSize(1);
+      assertThat(set.warnings()).singleElement().asString().contains("deleted keys can return");
+    }
+  }
+
+  /** Replaces a manifest by one without a history. */
+  private static void asOfEarlierVersion(Path manifest, long takenMillis) throws IOException {
+    BackupManifest backup = BackupManifest.read(manifest);
+    Files.delete(manifest);
+    BackupRepository.of(manifest)
+        .publish(
+            new BackupManifest(
+                backup.origin(), backup.ringInfo(), takenMillis, Optional.empty(), backup.files()));
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.gramme.core.model.Durability;
 import io.gramme.core.model.Feature;
 import io.gramme.core.model.LogPage;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.model.ReapMark;
 import io.gramme.core.model.Value;
 import io.gramme.service.backup.files.BackupManifest.RingInfo;
 import io.gramme.storage.Answer;
@@ -252,6 +253,32 @@ class NodeBackupTest {
         .asString()
         .contains("restored from the backup");
     assertThat(restored.damageSetAside()).isFalse();
+  }
+
+  @Test
+  void restoredDirectoryHasTheReapMarkOfItsBackup() {
+    Running node = running("node", EngineChoice.AUTO);
+    node.directory.storeReapMark(new ReapMark(7, 7));
+
+    DataDirectory restored = restoredFrom(node.backup(ALL), "restored", EngineChoice.AUTO);
+
+    assertThat(restored.reapMark().stored()).isEqualTo(7);
+    assertThat(restored.isRestored()).isTrue();
+    assertThat(restored.isCurrentByTime(nowMillis)).isFalse();
+  }
+
+  @Test
+  void backupWithoutReapMarkIsCurrentDuringTheGracePeriod() throws IOException {
+    BackupManifest made = running("node", EngineChoice.AUTO).backup(ALL);
+    repository.publish(
+        new BackupManifest(made.origin(), RING, made.takenMillis(), made.run(), made.files()));
+    long endMillis = made.takenMillis() + GRACE.toMillis();
+
+    DataDirectory restored = restoredFrom(made, "restored", EngineChoice.AUTO);
+
+    assertThat(restored.reapMark()).isEqualTo(ReapMark.FIRST);
+    assertThat(restored.isCurrentByTime(endMillis)).isTrue();
+    assertThat(restored.isCurrentByTime(endMillis + 1)).isFalse();
   }
 
   @Test
