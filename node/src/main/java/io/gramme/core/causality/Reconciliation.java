@@ -34,4 +34,16 @@ public enum Reconciliation {
       return Ballots.proposalOf(siblings);
     return siblings.dataType().isEmpty() ? siblings.newest() : siblings;
   }
+
+  /**
+   * What a reader receives of stored versions. A record can have siblings from a time when its
+   * bucket kept them. The result hides these, but has seen them, so a write that is derived from it
+   * supersedes them at each replica.
+   */
+  public Siblings forReader(Siblings stored) {
+    Siblings resolved = resolve(stored);
+    return this == LAST_WRITE_WINS && resolved != stored
+        ? stored.newestFor(stored.seen())
+        : resolved;
+  }
 }

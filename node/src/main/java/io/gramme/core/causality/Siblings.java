@@ -146,6 +146,20 @@ public record Siblings(List<Version> versions) {
   }
 
   /**
+   * The {@linkplain #newest newest} sibling in a form that has seen further dots. It is for readers
+   * that derive a write from versions, and no replica may store it. A past cannot contain a later
+   * dot of its own writer id, so the form takes the last dot of that id.
+   */
+  public Siblings newestFor(VersionVector hidden) {
+    Version newest = newest().versions.get(0);
+    if (newest.seen().covers(hidden)) return newest();
+    long writerId = newest.dot().writerId();
+    VersionVector all = newest.seen().join(hidden).withoutMarks();
+    Dot last = new Dot(writerId, all.counterOf(writerId));
+    return of(new Version(last, newest.time(), all.before(last), newest.payload()));
+  }
+
+  /**
    * The dots of these versions and of all versions that they supersede. A client that reads them
    * has seen these dots.
    */

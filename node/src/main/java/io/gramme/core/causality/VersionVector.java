@@ -121,6 +121,17 @@ public record VersionVector(List<Entry> entries) {
             .toList());
   }
 
+  /** The vector without a dot, and without the later ones of its writer id. */
+  VersionVector before(Dot dot) {
+    List<Entry> kept = new ArrayList<>(entries.size());
+    for (Entry entry : entries) {
+      if (entry.writerId() != dot.writerId() || entry.counter() < dot.counter()) kept.add(entry);
+      else if (dot.counter() > 1)
+        kept.add(new Entry(entry.writerId(), dot.counter() - 1, entry.time()));
+    }
+    return new VersionVector(kept);
+  }
+
   /** The entries and marks with dots that {@code other} does not contain. */
   public VersionVector beyond(VersionVector other) {
     if (isEmpty() || other.covers(this)) return EMPTY;

@@ -3,6 +3,7 @@ package io.gramme.replica.vnode;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.VersionVector;
@@ -88,7 +89,8 @@ public record RecordRules(
       VersionSource source) {
     if (record.policy().isConsistent()) return new Change.Refuse(Reason.WRONG_DATA_TYPE);
     LocalRecord withPolicy = record.withPolicy(withKnownReplicas(record, policy));
-    return new VersionRules(this, withPolicy, seen, source).create(payload);
+    Change change = new VersionRules(this, withPolicy, seen, source).create(payload);
+    return change instanceof Change.Store store ? keepingHidden(record, store) : change;
   }
 
   /**
@@ -109,7 +111,23 @@ public record RecordRules(
             : record.policy().merge(policy);
     LocalRecord merged = record.merge(siblings).withPolicy(agreed);
     LocalRecord resolved = resolve(merged);
-    return new Change.Store(resolved, merged.siblings().size() - resolved.siblings().size());
+    return keepingHidden(
+        record, new Change.Store(resolved, merged.siblings().size() - resolved.siblings().size()));
+  }
+
+  /**
+   * A record changes to last-write-wins only by a write that supersedes all its versions. Other
+   * replicas still keep them as siblings, so the read of a later delete must find them.
+   */
+  private static Change keepingHidden(LocalRecord before, Change.Store store) {
+    LocalRecord after = store.record();
+    if (before.policy().reconciliation() != Reconciliation.KEEP_SIBLINGS
+        || after.policy().reconciliation() != Reconciliation.LAST_WRITE_WINS) return store;
+    Siblings all = after.siblings().merge(before.siblings());
+    if (all.size() < 2) return store;
+    LocalRecord kept = after.withSiblings(all).withPolicy(after.policy().merge(before.policy()));
+    int discarded = Math.max(0, store.discarded() - (all.size() - after.siblings().size()));
+    return new Change.Store(kept, discarded, store.pruned(), store.pendingRemoves());
   }
 
   private static Change mergeProposals(

@@ -88,7 +88,23 @@ record VersionRules(
     if (after.size() > 1 && growsTooLarge(before, after))
       return new Change.Refuse(Reason.OBJECT_TOO_LARGE);
     int discarded = written.record().siblings().size() - after.size();
-    return new Change.Store(resolved, discarded, written.pruned(), 0);
+    boolean hasWon = discarded > 0 && after.versions().get(0) == written.version();
+    return hasWon
+        ? supersedingLosers(resolved, written, discarded)
+        : new Change.Store(resolved, discarded, written.pruned(), 0);
+  }
+
+  /**
+   * The versions that a write discards become a part of its past. A replica that misses the write
+   * still has them, and would keep them as siblings under an earlier or a later policy.
+   */
+  private Change supersedingLosers(LocalRecord resolved, LocalRecord.Written written, int losers) {
+    Version winner = written.version();
+    VersionVector all = winner.past().join(record.siblings().seen()).withoutMarks();
+    VersionVector past = all.pruned(limits.vectorLimit());
+    Version version = new Version(winner.dot(), winner.time(), past, winner.payload());
+    int pruned = written.pruned() + all.size() - past.size();
+    return new Change.Store(resolved.withSiblings(Siblings.of(version)), losers, pruned, 0);
   }
 
   /**

@@ -1,6 +1,8 @@
 package io.gramme.request.coordination;
 
+import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.Context;
+import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Token;
 import io.gramme.core.causality.WriteIdentity;
@@ -23,7 +25,7 @@ public sealed interface ReadOutcome {
    * The key has versions, possibly only tombstones.
    *
    * @param siblings at least one version; {@link Siblings#isDeleted()} if all are tombstones
-   * @param context covers all siblings
+   * @param context covers all siblings, also those that last-write-wins hides
    * @param holders fallbacks that returned hints which the answering primaries lack
    */
   record Found(Siblings siblings, Context context, List<NodeId> holders) implements ReadOutcome {
@@ -40,6 +42,14 @@ public sealed interface ReadOutcome {
     /** The outcome with another form of the same versions. */
     public Found showing(Siblings shown) {
       return new Found(shown, context, holders);
+    }
+
+    /** The siblings for a reader that receives no context, see {@link Reconciliation#forReader}. */
+    public Siblings withHidden() {
+      if (siblings.size() > 1 || siblings.dataType().isPresent()) return siblings;
+      // The context of a consistent key names only its revision.
+      boolean hasDots = Ballots.ballotOf(siblings) == 0 && context.seen().covers(siblings.seen());
+      return hasDots ? siblings.newestFor(context.seen()) : siblings;
     }
 
     /** The token for reads that must not return less. */

@@ -45,7 +45,8 @@ record Renewals(
     long startNanos = System.nanoTime();
     Duration timeout = Duration.ofMillis(Math.max(1, untilMillis - time.nowMillis()));
     Siblings renewed = Siblings.of(plan.get().renewed());
-    Context context = new Context(renewed.context(), found.context().fastest());
+    Context context =
+        new Context(renewed.context().join(found.context().seen()), found.context().fastest());
     stats.writes().begin();
     return awaited
         .<Optional<Refusal>>ask(

@@ -121,7 +121,7 @@ final class KeyHistory {
   void created(ClientRequest request, Version version, Siblings before) {
     Events seen =
         request.hasContext() ? request.seenVersions() : seenWithoutContext(before, version);
-    Events past = updates.isPresent() ? coveredBy(before) : seen;
+    Events past = updates.isPresent() ? coveredBy(before) : seen.and(losersOf(before, version));
     add(version, past);
     requests.created(request, version);
     updates.ifPresent(
@@ -131,6 +131,12 @@ final class KeyHistory {
                 request,
                 Set.copyOf(dotsOf(past)),
                 Set.copyOf(dotsOf(request.seenVersions()))));
+  }
+
+  /** With last-write-wins, a version supersedes those of its coordinator if it wins over them. */
+  private Events losersOf(Siblings held, Version version) {
+    boolean wins = held.versions().stream().allMatch(it -> BY_AGE.compare(it, version) < 0);
+    return !item.settings().keepsSiblings() && wins ? known(held, held.seen()) : Events.NONE;
   }
 
   /** Records a new version. It fails if the dot was used before. */

@@ -321,9 +321,14 @@ public record ReadProgress(
 
   /** All versions that were returned, resolved by the bucket's policy. */
   Siblings merged() {
+    return plan.policy().reconciliation().resolve(unresolved());
+  }
+
+  /** The versions of all answers, with those that last-write-wins hides. */
+  Siblings unresolved() {
     Siblings merged = Siblings.NONE;
     for (Answer answer : answers) merged = merged.merge(answer.found());
-    return plan.policy().reconciliation().resolve(merged);
+    return merged;
   }
 
   /** The fallbacks that returned a version which the primaries' answers do not cover. */

@@ -1,6 +1,7 @@
 package io.gramme.request.coordination.read;
 
 import io.gramme.core.causality.Context;
+import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.machine.Step;
 import io.gramme.core.model.NodeId;
@@ -206,12 +207,14 @@ public sealed interface ReadRound
     }
 
     private Step<ReadRound, ReadEffect> reply() {
-      Siblings merged = progress.merged();
-      if (merged.isEmpty())
+      Siblings stored = progress.unresolved();
+      if (stored.isEmpty())
         return progress.plan().waitsForAll() && progress.tally().isOpen()
             ? Step.to(this)
             : notFound();
-      Context context = new Context(merged.context(), fastest().value());
+      Reconciliation rule = progress.plan().policy().reconciliation();
+      Siblings merged = rule.resolve(stored);
+      Context context = new Context(rule.forReader(stored).context(), fastest().value());
       return finish(merged, new ReadOutcome.Found(merged.distinct(), context, progress.holders()));
     }
 

@@ -171,7 +171,12 @@ public sealed interface WriteRound {
         case REACHED ->
             answer(
                 new WriteOutcome.Written(
-                    progress.siblings().distinct(),
+                    constants
+                        .plan()
+                        .policy()
+                        .reconciliation()
+                        .resolve(progress.siblings())
+                        .distinct(),
                     new Context(progress.siblings().context(), constants.self().value())));
         case OUT_OF_REACH -> outOfReach();
       };

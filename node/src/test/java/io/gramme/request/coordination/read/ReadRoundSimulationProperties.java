@@ -56,7 +56,7 @@ class ReadRoundSimulationProperties {
     ReadOutcome outcome = network.outcomes.get(0);
     if (outcome instanceof ReadOutcome.Found found) {
       assertThat(found.siblings()).isEqualTo(known);
-      assertThat(found.context().seen()).isEqualTo(known.seen());
+      assertThat(found.context().seen()).isEqualTo(network.mergedBeforeReply.seen());
     }
     if (outcome instanceof ReadOutcome.NotFound) assertThat(known.isEmpty()).isTrue();
   }

@@ -61,11 +61,12 @@ class ReadRoundTest extends ReadRoundFixture {
   }
 
   @Test
-  void keepsOnlyNewestVersionWhenBucketAllowsNoSiblings() {
+  void returnsNewestVersionWithContextOfAllWhenBucketAllowsNoSiblings() {
     step = begin(plan(2, Reconciliation.LAST_WRITE_WINS, true, false));
     answer(ANN, OTHER);
     answer(BOB, NEW);
-    assertThat(step.effects()).containsExactly(found(OTHER, ANN));
+    Context ofBoth = new Context(OTHER.merge(NEW).seen(), "ann");
+    assertThat(step.effects()).containsExactly(new Reply(new ReadOutcome.Found(OTHER, ofBoth)));
     answer(CAT, OTHER);
     assertThat(step.effects()).containsExactly(new Repair(BOB, OTHER, false));
   }
