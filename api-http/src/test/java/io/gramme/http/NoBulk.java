@@ -1,7 +1,9 @@
 package io.gramme.http;
 
 import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
+import io.gramme.core.quorum.Quorum;
 import io.gramme.service.backup.RecordBatch;
 import io.gramme.service.bulk.BulkRecords;
 import io.gramme.service.bulk.Range;
@@ -13,6 +15,11 @@ import java.util.concurrent.CompletionStage;
 
 /** Leaves all work to the requests for single keys. */
 final class NoBulk implements BulkRecords {
+
+  @Override
+  public Quorum readQuorum(Bucket bucket) {
+    return Quorum.QUORUM;
+  }
 
   @Override
   public int maxKeys() {

@@ -5,6 +5,7 @@ import io.gramme.api.limits.Limits;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import io.gramme.core.quorum.Quorum;
 import io.gramme.http.batch.KeyWindows;
@@ -44,7 +45,6 @@ public final class RecordsResource {
   private final Admin admin;
   private final Limits limits;
   private final KeyWindows windows;
-  private final ReadOptions options;
 
   public RecordsResource(
       KeyValue store, BulkRecords bulk, Admin admin, Limits limits, KeyWindows windows) {
@@ -53,15 +53,18 @@ public final class RecordsResource {
     this.admin = admin;
     this.limits = limits;
     this.windows = windows;
-    this.options =
-        new ReadOptions(
-                Quorum.QUORUM,
-                Quorum.QUORUM,
-                Quorum.of(0),
-                ReadOptions.Flag.FALSE,
-                ReadOptions.Flag.TRUE,
-                limits.defaultTimeout())
-            .ofBatch();
+  }
+
+  private ReadOptions optionsFor(Bucket bucket) {
+    Quorum quorum = bulk.readQuorum(bucket);
+    return new ReadOptions(
+            quorum,
+            quorum,
+            Quorum.of(0),
+            ReadOptions.Flag.FALSE,
+            ReadOptions.Flag.TRUE,
+            limits.defaultTimeout())
+        .ofBatch();
   }
 
   /**
@@ -76,10 +79,11 @@ public final class RecordsResource {
           request.isRead() ? request.query().base64("names").orElse(Blob.EMPTY) : request.body();
       List<Key> requested = RecordPage.requestedKeys(path.toBucket(), names);
       List<Key> keys = requested.subList(0, Math.min(requested.size(), bulk.maxKeys()));
+      ReadOptions options = optionsFor(path.toBucket());
       long nowMillis = store.nowMillis();
-      if (keys.size() < MIN_BULK_KEYS) return read(request, keys, Map.of(), nowMillis);
+      if (keys.size() < MIN_BULK_KEYS) return read(request, keys, options, Map.of(), nowMillis);
       return new DeferredResponse.LaterAny(
-          bulk.read(keys).thenApply(agreed -> read(request, keys, agreed, nowMillis)));
+          bulk.read(keys).thenApply(agreed -> read(request, keys, options, agreed, nowMillis)));
     } catch (MalformedBytesException malformed) {
       return DeferredResponse.now(
           Response.text(400, "names is no list of keys: " + malformed.getMessage() + "\n"));
@@ -88,7 +92,11 @@ public final class RecordsResource {
 
   /** Reads the keys that are not known yet one by one. */
   private DeferredResponse read(
-      Request request, List<Key> keys, Map<Key, Siblings> known, long nowMillis) {
+      Request request,
+      List<Key> keys,
+      ReadOptions options,
+      Map<Key, Siblings> known,
+      long nowMillis) {
     return windows.run(
         request,
         new KeyWindow.Bounds(keys.size(), PAGE_BYTES, options.timeout()),
@@ -105,7 +113,7 @@ public final class RecordsResource {
 
     static Read of(ReadOutcome outcome) {
       return new Read(
-          outcome instanceof ReadOutcome.Found found ? found.siblings() : Siblings.NONE,
+          outcome instanceof ReadOutcome.Found found ? found.withHidden() : Siblings.NONE,
           outcome instanceof ReadOutcome.Refused refused
               ? Optional.of(refused.why())
               : Optional.empty());

@@ -1,5 +1,6 @@
 package io.gramme.cluster.buckets;
 
+import com.google.common.collect.Lists;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.datatypes.HyperLogLog;
 import io.gramme.core.index.FieldIndexes;
@@ -8,8 +9,6 @@ import io.gramme.core.model.Durability;
 import io.gramme.core.model.Lifetime;
 import io.gramme.core.quorum.Quorum;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -241,13 +240,27 @@ public final class BucketProperties {
   }
 
   /**
-   * The R of a request that reports on many keys: at least a quorum, the bucket's R, and the
-   * request's own.
+   * The R of a request that reports on many keys: at least a quorum, each count of the bucket's
+   * reads, and the request's own.
    */
   public Quorum atLeastQuorum(Quorum own) {
-    return Collections.max(
-        List.of(Quorum.QUORUM, quorum("r"), own.or(Quorum.QUORUM)),
-        Comparator.comparingInt(it -> it.among(replicas())));
+    return highest(quorum("r"), quorum("pr"), own.or(Quorum.QUORUM));
+  }
+
+  /**
+   * The primaries that must store each record of an import: at least a quorum, and each count of
+   * the bucket's writes. Its {@code dw} never exceeds its {@code w}.
+   */
+  public Quorum atLeastQuorumOfWrites() {
+    return highest(quorum("w"), quorum("pw"));
+  }
+
+  private Quorum highest(Quorum... counts) {
+    int replicas = replicas();
+    Quorum highest = Quorum.QUORUM;
+    for (Quorum each : Lists.asList(quorum("node_confirms"), counts))
+      if (each.among(replicas) > highest.among(replicas)) highest = each;
+    return highest;
   }
 
   public boolean basicQuorum() {

@@ -19,6 +19,7 @@ import io.gramme.core.quorum.Tally.Need;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.Stage;
 import io.gramme.request.coordination.WriteOptions.SyncOnWrite;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -217,6 +218,14 @@ public record RequestPlanner(Ring ring, BucketProperties bucket) {
     if (options.syncOnWrite() != SyncOnWrite.DEFAULT) return options.syncOnWrite();
     return SyncOnWrite.parse(bucket.syncOnWrite().toLowerCase(Locale.ROOT))
         .orElse(SyncOnWrite.BACKEND);
+  }
+
+  /** Whether any replica syncs a write that has no options. */
+  public boolean syncsWrites() {
+    SyncOnWrite sync = syncOnWrite(WriteOptions.defaults(Duration.ZERO));
+    return bucket.durability() == Durability.SYNC
+        || sync == SyncOnWrite.ONE
+        || sync == SyncOnWrite.ALL;
   }
 
   /** The bucket's number of replicas and conflict resolution. */

@@ -7,7 +7,6 @@ import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Durability;
 import io.gramme.core.model.Excerpt;
 import io.gramme.core.model.NodeId;
-import io.gramme.core.quorum.Quorum;
 import io.gramme.core.quorum.Requirement;
 import io.gramme.core.quorum.Tally;
 import io.gramme.core.ring.Ring;
@@ -16,6 +15,7 @@ import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Merge;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.MergeCause;
 import io.gramme.request.coordination.ReplicaSet;
+import io.gramme.request.coordination.RequestPlanner;
 import io.gramme.service.AdminResult;
 import java.util.Arrays;
 import java.util.List;
@@ -49,6 +49,7 @@ final class PendingRecord {
   private final ReplicaSet replicas;
   private final ReplicationPolicy policy;
   private final Durability durability;
+  private final int required;
 
   /** In the order of the primaries. */
   private final Merged[] slots;
@@ -59,7 +60,11 @@ final class PendingRecord {
     replicas = ReplicaSet.of(ring, partition, bucket.replicas());
     policy = new ReplicationPolicy(bucket.replicas(), reconciliation(bucket));
     durability =
-        isSynced || bucket.durability() == Durability.SYNC ? Durability.SYNC : Durability.OS;
+        isSynced || new RequestPlanner(ring, bucket).syncsWrites()
+            ? Durability.SYNC
+            : Durability.OS;
+    int all = replicas.replicas();
+    required = Math.min(all, bucket.atLeastQuorumOfWrites().among(all));
     slots = new Merged[replicas.primaries().size()];
     Arrays.fill(slots, Merged.AWAITED);
   }
@@ -106,7 +111,7 @@ final class PendingRecord {
 
   /** During a transfer, both the old and the new replicas need a quorum. */
   boolean hasQuorum() {
-    var need = new Tally.Need(Requirement.W, Quorum.QUORUM.among(replicas.replicas()));
+    var need = new Tally.Need(Requirement.W, required);
     Tally tally = Tally.of(List.of(need), slots.length, replicas.groups());
     for (int slot = 0; slot < slots.length; slot++)
       if (slots[slot] == Merged.STORED) tally = tally.agree(slot, true);

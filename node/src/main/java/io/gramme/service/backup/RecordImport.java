@@ -33,9 +33,9 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
 
 /**
  * Imports the records of a backup into the ring. All reachable replicas merge each record, and a
- * quorum must store it. A range repair is recorded for each other replica. The import creates no
- * versions, and discards no siblings that it receives. A conditional batch goes to consensus
- * rounds.
+ * quorum of primaries must store it, or more if the writes of its bucket need more. A range repair
+ * is recorded for each other replica. The import creates no versions, and discards no siblings that
+ * it receives. A conditional batch goes to consensus rounds.
  *
  * @param view holds the ring, the buckets and the peers
  * @param coordinators run the merges of a batch as one request

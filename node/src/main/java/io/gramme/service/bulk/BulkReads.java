@@ -11,6 +11,7 @@ import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.quorum.Quorum;
 import io.gramme.core.ring.Ring;
 import io.gramme.replica.vnode.protocol.BundleProtocol;
 import io.gramme.replica.vnode.protocol.RangeProtocol;
@@ -38,8 +39,8 @@ import java.util.function.Predicate;
 
 /**
  * Plans the reads of many keys of one bucket, and judges their responses. A read needs a majority
- * of the primaries. It needs all of them while a partition has two groups of replicas, and while a
- * higher {@code n_val} may have added empty ones.
+ * of the primaries, or more if the reads of its bucket do. It needs all of them while a partition
+ * has two groups of replicas, and while a higher {@code n_val} may have added empty ones.
  */
 public final class BulkReads {
 
@@ -67,6 +68,7 @@ public final class BulkReads {
   private final Bucket bucket;
   private final BucketProperties properties;
   private final Reconciliation reconciliation;
+  private final Quorum readQuorum;
   private final boolean hasNewReplicas;
 
   private BulkReads(Situation node, Bucket bucket, BucketProperties properties) {
@@ -74,6 +76,7 @@ public final class BulkReads {
     this.bucket = bucket;
     this.properties = properties;
     reconciliation = new RequestPlanner(node.ring(), properties).policy().reconciliation();
+    readQuorum = properties.atLeastQuorum(Quorum.DEFAULT);
     hasNewReplicas =
         node.catalog().mayHaveNewReplicas(bucket, node.time().getAsLong())
             || FilledReplicas.count(BucketCatalog.Scope.of(bucket), node.catalog(), node.raised())
@@ -88,9 +91,13 @@ public final class BulkReads {
         .map(it -> new BulkReads(node, bucket, it));
   }
 
-  /** Whether the values of a range can be deleted by {@link RangeDeletion}. */
-  public boolean hasLastWriteWins() {
-    return properties.allowsRenewedVersions();
+  /**
+   * Whether the values of a range can be deleted by {@link RangeDeletion}. The list that follows
+   * finds only the keys whose tombstones have missed a majority, so writes must need no more.
+   */
+  public boolean allowsRangeDeletion() {
+    return properties.allowsRenewedVersions()
+        && properties.atLeastQuorumOfWrites().equals(Quorum.QUORUM);
   }
 
   /**
@@ -174,7 +181,7 @@ public final class BulkReads {
   }
 
   private Siblings asRead(Siblings stored) {
-    return reconciliation.resolve(stored).asOf(node.time().getAsLong());
+    return reconciliation.forReader(stored).asOf(node.time().getAsLong());
   }
 
   private ReplicaSet replicasOf(int partition) {
@@ -186,7 +193,9 @@ public final class BulkReads {
     List<NodeId> candidates = new ArrayList<>(primaries.size());
     for (NodeId member : node.members()) if (primaries.contains(member)) candidates.add(member);
     boolean needsAll = hasNewReplicas || replicas.groups().size() > 1;
-    return new BulkRound.Quorum(candidates, needsAll ? primaries.size() : primaries.size() / 2 + 1);
+    int required = readQuorum.among(primaries.size());
+    return new BulkRound.Quorum(
+        candidates, needsAll ? Math.max(required, primaries.size()) : required);
   }
 
   /**

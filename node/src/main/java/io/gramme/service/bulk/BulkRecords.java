@@ -4,6 +4,7 @@ import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
+import io.gramme.core.quorum.Quorum;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,9 @@ public interface BulkRecords {
    * member with an earlier version receives a message for each.
    */
   int maxKeys();
+
+  /** The primaries that must confirm a key of a bucket, also in a read of its own. */
+  Quorum readQuorum(Bucket bucket);
 
   /**
    * The versions of those keys on which a quorum agrees, as a read of each would return them.

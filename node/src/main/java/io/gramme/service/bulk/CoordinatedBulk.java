@@ -7,6 +7,7 @@ import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Feature;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.quorum.Quorum;
 import io.gramme.core.ring.Ring;
 import io.gramme.request.coordination.running.Coordinators;
 import io.gramme.service.AdminResult;
@@ -59,6 +60,14 @@ public final class CoordinatedBulk implements BulkRecords {
   }
 
   @Override
+  public Quorum readQuorum(Bucket bucket) {
+    return view.catalog()
+        .flatMap(all -> all.of(bucket))
+        .map(it -> it.atLeastQuorum(Quorum.DEFAULT))
+        .orElse(Quorum.QUORUM);
+  }
+
+  @Override
   public CompletionStage<Map<Key, Siblings>> read(List<Key> keys) {
     CompletableFuture<Map<Key, Siblings>> result = new CompletableFuture<>();
     reads(keys.get(0).bucket(), peer -> true)
@@ -91,7 +100,7 @@ public final class CoordinatedBulk implements BulkRecords {
   public CompletionStage<Optional<Deleted>> delete(Start start) {
     long readMillis = view.nowMillis();
     long lastBatchNanos = System.nanoTime() + LAST_BATCH.toNanos();
-    return read(start, BulkReads::hasLastWriteWins)
+    return read(start, BulkReads::allowsRangeDeletion)
         .thenCompose(
             range ->
                 range

@@ -53,6 +53,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -65,6 +66,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Imports from a backup, with probes for vnodes and admission control. */
 class RecordImportTest {
@@ -168,6 +171,44 @@ class RecordImportTest {
         new BatchTerms(Long.MAX_VALUE, true));
     grant();
     assertThat(onlyMerge().durability()).isEqualTo(Durability.SYNC);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"gramme_durability, sync", "sync_on_write, one", "sync_on_write, all"})
+  void syncsWhenTheWritesOfTheBucketDo(String property, String value) {
+    ringOf(ANN);
+    configure(property, value);
+    take(CART);
+    grant();
+    assertThat(onlyMerge().durability()).isEqualTo(Durability.SYNC);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"w, one, true", "w, all, false", "pw, all, false", "node_confirms, all, false"})
+  void needsTheReplicasThatTheWritesOfTheBucketNeed(
+      String property, String value, boolean isMajorityEnough) {
+    List<NodeId> members = List.of(ANN, new NodeId("bob"), new NodeId("cat"));
+    ringOf(members.toArray(NodeId[]::new));
+    configure(property, value);
+    var record =
+        new PendingRecord(
+            new RecordBatch.Item(CART, APPLES),
+            view.ring().orElseThrow(),
+            view.catalog().orElseThrow().of(CART.bucket()).orElseThrow(),
+            false);
+    List<Boolean> hasQuorum = new ArrayList<>();
+    for (NodeId member : members) {
+      record.count(member, PendingRecord.Merged.STORED);
+      hasQuorum.add(record.hasQuorum());
+    }
+    assertThat(hasQuorum).containsExactly(false, isMajorityEnough, true);
+  }
+
+  private void configure(String property, String value) {
+    view.publishCatalog(
+        BucketCatalog.EMPTY.with(
+            BucketCatalog.Scope.of(CART.bucket()),
+            new BucketCatalog.Entry(new HybridTime(1), "ann", Map.of(property, value))));
   }
 
   @Test
