@@ -9,7 +9,9 @@ import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
 import io.gramme.core.model.Blob;
+import io.gramme.core.model.Key;
 import io.gramme.service.backup.RecordBatch;
+import io.gramme.service.backup.RecordPage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -176,11 +178,84 @@ class RangesTest {
             > RecordBatch.SLICE_ITEMS;
   }
 
+  @ParameterizedTest
+  @CsvSource({"ranges, ''", "listed, /ranges"})
+  @Order(3)
+  void emptiesTheSiblingsThatLastWriteWinsHides(String bucket, String lost) throws Exception {
+    String path = "/types/siblings/buckets/" + bucket;
+    fill("siblings", bucket);
+    for (int key = 0; key < 10; key++) ring.change(put(path + "/keys/k" + key + "?w=all", "later"));
+    String behindTombstone = path + "/keys/behind?w=all";
+    ring.change(put(behindTombstone, "deleted"));
+    String context = ring.get(path + "/keys/behind").context();
+    ring.change(put(behindTombstone, "hidden"));
+    ring.change(ObjectRequest.of("DELETE", behindTombstone).with("X-Riak-Vclock", context));
+    ring.configure(path, "'allow_mult':false");
+
+    Network network = new Network(it -> !lost.isEmpty() && it.path().contains(lost));
+    run(network, "empty", bucket, "--type", "siblings", "--yes", "--reset-properties");
+    assertThat(run(network, "count", bucket, "--type", "siblings").out()).isEqualTo("0\n");
+  }
+
+  @Test
+  @Order(3)
+  void writesAConditionalDeleteWithAContextAlsoWithoutAValue() throws Exception {
+    String key = "/types/siblings/buckets/repeated/keys/k";
+    ring.change(put(key, "1"));
+    ring.change(ObjectRequest.of("DELETE", key));
+    String context = ring.get(key).context();
+    ObjectRequest repeat =
+        ObjectRequest.of("DELETE", key)
+            .with("X-Riak-Vclock", context)
+            .with("X-Riak-If-Not-Modified", context);
+    assertThat(ring.send(repeat).status()).isEqualTo(404);
+    assertThat(ring.send(repeat).status()).as("after a new tombstone").isEqualTo(412);
+  }
+
+  @Test
+  @Order(3)
+  void overwritesTheSiblingsThatLastWriteWinsHides() throws Exception {
+    String path = "/types/siblings/buckets/replaced";
+    fill("siblings", "replaced");
+    for (int key = 0; key < 10; key++) ring.change(put(path + "/keys/k" + key + "?w=all", "later"));
+    ring.configure(path, "'allow_mult':false");
+    // One key takes a read of its own, and more take a bulk read.
+    for (int keys : new int[] {1, 10}) overwrite("siblings", "replaced", IntStream.range(0, keys));
+    ring.configure(path, "'allow_mult':true");
+    for (int key = 0; key < 10; key++)
+      assertThat(ring.get(path + "/keys/k" + key).text()).isEqualTo("{\"id\":\"k%d\"}", key);
+  }
+
+  private static void overwrite(String type, String bucket, IntStream keys) throws Exception {
+    Path work = Files.createTempDirectory(folder, "overwrite");
+    Path rows =
+        Files.write(
+            work.resolve("rows.jsonl"), keys.mapToObj("{\"id\":\"k%d\"}"::formatted).toList());
+    String command =
+        "import %s --type %s --bucket %s --key id --overwrite --state %s"
+            .formatted(rows, type, bucket, work.resolve("state"));
+    CommandRun run = CommandRun.at(ring.address(), "", command.split(" "));
+    assertThat(run.exit()).as("%s", run).isZero();
+  }
+
   @Test
   @Order(4)
   void exportsAndEmptiesRangesWithoutAMember() throws Exception {
     fill("default", "degraded");
     ring.stop(MEMBERS - 1);
+    assertThat(rangeStatuses("GET", "'r':'quorum'")).containsOnly(200);
+    assertThat(rangeStatuses("GET", "'r':'all'")).containsOnly(200, 409);
+    assertThat(rangeStatuses("GET", "'r':1,'pr':'all'")).containsOnly(200, 409);
+    assertThat(rangeStatuses("DELETE", "'pr':0,'w':'all'")).containsOnly(409);
+    ring.configure("/buckets/strict", "'pr':'all'");
+    List<Key> keys = IntStream.range(0, 64).mapToObj(it -> Key.of("strict", "k" + it)).toList();
+    assertThat(
+            ring.send(
+                    ObjectRequest.of("POST", "/buckets/strict/records")
+                        .with("Content-Type", "application/octet-stream")
+                        .with(RecordPage.request(keys)))
+                .status())
+        .isEqualTo(503);
     Network network = new Network(any -> false);
 
     assertThat(export(network, "default", "degraded")).contains("\"keys\":" + KEYS);
@@ -191,6 +266,17 @@ class RangesTest {
     ring.start(MEMBERS - 1);
     ring.awaitSettled();
     assertThat(run(network, "count", "degraded", "--r", "all").out()).isEqualTo("0\n");
+  }
+
+  /** The responses for the eight partitions of an empty bucket, after a change of properties. */
+  private static List<Integer> rangeStatuses(String method, String properties) throws Exception {
+    ring.configure("/buckets/strict", properties);
+    List<Integer> statuses = new ArrayList<>();
+    for (int partition = 0; partition < 8; partition++)
+      statuses.add(
+          ring.send(ObjectRequest.of(method, "/buckets/strict/ranges?partition=" + partition))
+              .status());
+    return statuses;
   }
 
   private static void fill(String type, String bucket) throws Exception {

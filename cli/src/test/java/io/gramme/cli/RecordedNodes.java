@@ -8,17 +8,19 @@ import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 
 /** Nodes with prepared responses. They record all requests. */
 public final class RecordedNodes implements NodeClient {
 
   private final List<String> requests = new ArrayList<>();
-  private final Map<String, ObjectResponse> later = new HashMap<>();
+  private final Map<String, Queue<ObjectResponse>> later = new HashMap<>();
   private final Map<String, ObjectResponse> objects = new HashMap<>();
   private ConnectionOptions options = ConnectionOptions.NONE;
   private Optional<ObjectResponse> defaultResponse = Optional.empty();
@@ -29,9 +31,11 @@ public final class RecordedNodes implements NodeClient {
     return this;
   }
 
-  /** Sets the JSON response to the repeats of a request. */
+  /** Adds a JSON response for the next repeat of a request. The last one stays. */
   public void respondLater(String request, String body) {
-    later.put(request, CommandRunner.response(200, body));
+    later
+        .computeIfAbsent(request, any -> new ArrayDeque<>())
+        .add(CommandRunner.response(200, body));
   }
 
   /** Sets the members of the ring: n1 at {@code h1:8098} and n2 at {@code h2:1}. */
@@ -87,7 +91,8 @@ public final class RecordedNodes implements NodeClient {
 
   private ObjectResponse responseTo(String node, String request) throws NodeUnreachableException {
     ObjectResponse response = objects.get(request);
-    if (later.containsKey(request)) objects.put(request, later.get(request));
+    if (later.containsKey(request) && !later.get(request).isEmpty())
+      objects.put(request, later.get(request).remove());
     if (response == null && defaultResponse.isPresent()) return defaultResponse.get();
     if (response == null)
       throw new NodeUnreachableException("The node at " + node + " does not answer");

@@ -82,10 +82,18 @@ public record KeyChange(
         .thenApply(outcome -> ((Attempted<?>) outcome).outcome());
   }
 
+  /**
+   * A delete with a context writes also if the key has no value, as it does without a condition. A
+   * client can thus repeat one that has taken effect at too few replicas.
+   */
   private CompletionStage<WriteOutcome> deleteAfter(ReadOutcome read, WriteOptions options) {
-    return read instanceof ReadOutcome.Found found
-        ? store.deleteFound(key, found.siblings(), contextAfter(read), options)
-        : CompletableFuture.completedStage(new WriteOutcome.NothingToDelete());
+    WriteOutcome absent = new WriteOutcome.NothingToDelete();
+    if (!(read instanceof ReadOutcome.Found found)) return CompletableFuture.completedStage(absent);
+    if (own.isEmpty() || !found.siblings().isDeleted())
+      return store.deleteFound(key, found.siblings(), contextAfter(read), options);
+    return store
+        .delete(key, own.get(), options)
+        .thenApply(outcome -> outcome instanceof WriteOutcome.Written ? absent : outcome);
   }
 
   /** With last-write-wins, the tombstone gets the final time of a {@link YieldingDelete}. */

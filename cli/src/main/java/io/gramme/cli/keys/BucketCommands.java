@@ -96,7 +96,9 @@ public final class BucketCommands {
     boolean hasRanges = hasKeys && !parsed.has(PREFIX.name()) && emptying.deleteRanges();
     long deleted =
         emptying.run(
-            keys(ring, bucket, parsed), hasRanges ? count : () -> counted.orElseGet(count));
+            keys(ring, bucket, parsed),
+            hasRanges ? count : () -> counted.orElseGet(count),
+            !parsed.has(PREFIX.name()));
     String done = "Deleted " + emptying.deletedText() + " of " + subject;
     if (parsed.has(RESET.name())) {
       NodeResponse reset = TypeCommands.reset(session, bucket.propertiesPath());

@@ -2,11 +2,15 @@ package io.gramme.cli.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import io.gramme.cli.records.RingRanges;
 import io.gramme.cli.session.FailoverSession;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.ObjectPath;
+import io.gramme.cli.session.ObjectRequest;
+import io.gramme.cli.session.ObjectResponse;
 import io.gramme.cli.session.Retries;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.terminal.Console;
@@ -23,6 +27,8 @@ import org.apache.hc.core5.http.HttpStatus;
  */
 final class Emptying {
 
+  private final FailoverSession ring;
+  private final String storedKeys;
   private final BatchRequests batches;
   private final RingRanges ranges;
   private final Console console;
@@ -33,6 +39,8 @@ final class Emptying {
   private long changed;
 
   Emptying(FailoverSession ring, ObjectPath bucket, Console console) {
+    this.ring = ring;
+    this.storedKeys = bucket.keysPath() + "?keys=true&encoded=true&max=" + BatchRequests.MAX_KEYS;
     this.batches = new BatchRequests(ring, bucket, "?encoded=true&pr=quorum");
     this.ranges = new RingRanges(ring::sendOnce, bucket);
     this.console = console;
@@ -59,24 +67,19 @@ final class Emptying {
    * Deletes the results of a query, and returns the number of all deleted keys.
    *
    * @param count counts the results
+   * @param isWhole whether the query has all keys of the bucket
    * @throws StoppedException unless every listed key is deleted
    */
-  long run(QueryResults keys, LongSupplier count) {
+  long run(QueryResults keys, LongSupplier count, boolean isWhole) {
     ProgressMeter meter = console.meter();
     long total = 0;
     try {
       total = count.getAsLong();
       while (total > 0 && keys.hasNext()) {
         meter.show("deleting", deleted, total, "keys");
-        delete(
-            keys.nextValues(Long.MAX_VALUE).stream()
-                .map(
-                    it ->
-                        it.retain("key", "context")
-                            .put("delete", true)
-                            .put("if_not_modified", it.path("context").asText()))
-                .toList());
+        delete(keys.nextValues(Long.MAX_VALUE).stream().map(Emptying::deleteOf).toList());
       }
+      if (isWhole && changed == 0) deleteHidden();
       if (changed > 0)
         throw new StoppedException(
             Exit.REFUSED,
@@ -95,33 +98,75 @@ final class Emptying {
     }
   }
 
+  private static ObjectNode deleteOf(ObjectNode read) {
+    return read.retain("key", "context")
+        .put("delete", true)
+        .put("if_not_modified", read.path("context").asText());
+  }
+
+  /**
+   * With last-write-wins, a tombstone or an expired value can hide a sibling from a time when the
+   * bucket kept them. No query returns such a key, but the list of a single replica does.
+   */
+  private void deleteHidden() {
+    long counted = deleted;
+    try {
+      String continuation = "";
+      do {
+        ObjectResponse response = ring.send(ObjectRequest.of("GET", storedKeys + continuation));
+        if (response.status() == HttpStatus.SC_FORBIDDEN) {
+          console.errorLine(
+              "Warning: without list_keys, siblings that a tombstone hides can stay.");
+          return;
+        }
+        if (!response.isDone())
+          throw StoppedException.of("The remaining keys cannot be listed", response.refusal());
+        JsonNode page = NodeResponse.of(response).tree();
+        delete(deletesOfAbsent(page.path("keys").valueStream().toList()));
+        String next = page.path("continuation").asText("");
+        continuation = next.isEmpty() ? "" : "&continuation=" + ObjectPath.encoded(next, false);
+      } while (!continuation.isEmpty());
+    } finally {
+      deleted = counted;
+    }
+  }
+
   private void delete(List<ObjectNode> page) {
     List<ObjectNode> left = page;
-    List<JsonNode> differing = new ArrayList<>();
+    Multiset<JsonNode> conflicts = HashMultiset.create();
     for (int failures = 0; !left.isEmpty(); ) {
       List<ObjectNode> results = batches.send("write", left);
       List<ObjectNode> again = new ArrayList<>();
+      List<JsonNode> differing = new ArrayList<>();
       for (int i = 0; i < results.size(); i++) {
-        if (results.get(i).path("status").asInt() == HttpStatus.SC_PRECONDITION_FAILED)
-          differing.add(left.get(i).get("key"));
-        else if (!hasEnded(results.get(i), failures + 1 < Retries.LONG.attempts()))
-          again.add(left.get(i));
+        JsonNode key = left.get(i).get("key");
+        if (results.get(i).path("status").asInt() != HttpStatus.SC_PRECONDITION_FAILED) {
+          if (!hasEnded(results.get(i), failures + 1 < Retries.LONG.attempts()))
+            again.add(left.get(i));
+        } else if (conflicts.add(key, 1) < Retries.LONG.attempts()) differing.add(key);
+        else changed++;
       }
       if (!again.isEmpty()) console.pause(Retries.LONG.pauseAfter(++failures));
+      again.addAll(deletesOfAbsent(differing));
       again.addAll(left.subList(results.size(), left.size()));
       left = again;
     }
-    count(differing);
   }
 
-  /** A key also fails its condition after a delete, such as an earlier attempt of this one. */
-  private void count(List<JsonNode> differing) {
-    for (int read = 0; read < differing.size(); )
-      for (ObjectNode result : batches.send("get", differing.subList(read, differing.size()))) {
+  /**
+   * Reads keys, and returns the deletes of those that have only tombstones. Such a tombstone can be
+   * that of a failed attempt, which fewer replicas store than the bucket requires.
+   */
+  private List<ObjectNode> deletesOfAbsent(List<JsonNode> keys) {
+    List<ObjectNode> deletes = new ArrayList<>();
+    for (int read = 0; read < keys.size(); )
+      for (ObjectNode result : batches.send("get", keys.subList(read, keys.size()))) {
         read++;
-        if (result.path("status").asInt() == HttpStatus.SC_NOT_FOUND) deleted++;
-        else changed++;
+        if (result.path("status").asInt() != HttpStatus.SC_NOT_FOUND) changed++;
+        else if (result.has("context")) deletes.add(deleteOf(result));
+        else deleted++;
       }
+    return deletes;
   }
 
   private boolean hasEnded(ObjectNode result, boolean mayRepeat) {

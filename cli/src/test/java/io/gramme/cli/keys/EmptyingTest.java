@@ -54,6 +54,21 @@ class EmptyingTest {
     assertThat(pauses.stream().reduce(Duration::plus)).contains(Duration.ofSeconds(19));
   }
 
+  @Test
+  void failsWhenADeleteHasTakenEffectAtTooFewReplicas() {
+    listTwoKeys();
+    String batch = "POST" + BUCKET + "batch?encoded=true&pr=quorum";
+    respond(batch, "{'results':[{'key':'ann','status':204},{'key':'bob','status':503}]}");
+    for (String result :
+        List.of("'status':412", "'status':404,'context':'tombstone'", "'status':503"))
+      runner.nodes.respondLater(
+          batch + "&timeout=10000",
+          ("{'results':[{'key':'bob'," + result + "}]}").replace('\'', '"'));
+    assertThat(runner.withPauses(pause -> {}).run("empty", "b", "--yes")).isEqualTo(3);
+    assertThat(runner.err()).contains("The key bob cannot be deleted");
+    assertThat(runner.nodes.requests()).anyMatch(it -> it.contains("\"context\":\"tombstone\""));
+  }
+
   private void listTwoKeys() {
     String list = "GET" + BUCKET + "index/%24bucket/_?r=quorum&quorum=true&";
     respond(list + "count=true&encoded=true&max_results=10000", "{'count':2}");
