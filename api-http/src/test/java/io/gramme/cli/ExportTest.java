@@ -227,6 +227,26 @@ class ExportTest {
   }
 
   @Test
+  void beginsAgainAtAnotherRingWithEqualNames() throws Exception {
+    for (LocalRing ring : List.of(source, target)) {
+      ring.createType("twice", "");
+      for (int i = 0; i < 12; i++)
+        ring.change(
+            LocalRing.put("/types/twice/buckets/b/keys/" + i, ring.address().repeat(7_000)));
+      ring.change(LocalRing.put("/types/twice/buckets/c/keys/last", "x"));
+    }
+    Path file = directory.resolve("twice.jsonl");
+    run(new WithoutBucket("c"), source, "export", "--type", "twice", "-o", file);
+    assertThat(Path.of(file + ".position")).exists();
+
+    RestoreRun second = run(target, "export", "--type", "twice", "-o", file);
+
+    assertDone(second);
+    assertThat(second.err()).contains("begins again");
+    assertThat(Files.readString(file).contains(source.address())).isFalse();
+  }
+
+  @Test
   void verifyFindsChangedKeyAndMissingBucket() throws Exception {
     source.createType("changing", "'allow_mult':false");
     source.change(LocalRing.put("/types/changing/buckets/a/keys/changed", "1"));

@@ -137,6 +137,27 @@ class MirrorStopsTest {
     pair.assertEqualExports();
   }
 
+  /** No cursor shows the change of the source, and the target has the last round. */
+  @Test
+  void stopsAtAnotherRingUntilAnOperatorResynchronizes() throws Exception {
+    pair.once();
+    target.backUp(Instant.now());
+    Path backups = target.backups();
+    target = target.createAgain();
+    assertThat(RestoreRun.of(backups, target.address()).exit()).isZero();
+    assertRejected(pair.run("--once"), "The target is another ring");
+    assertThat(pair.run("--once", "--resync").exit()).isZero();
+
+    source = source.createAgain();
+    source.createType("other", PROPERTIES);
+    source.change(put("/types/other/buckets/b/keys/a", "1"));
+    MirrorPair other = MirrorPair.ofType(source, target, pair.state(), "other");
+    assertRejected(other.run("--once"), "The source is another ring");
+    assertThat(target.get("/types/other/buckets/b/keys/a").isDone()).isFalse();
+    assertThat(other.run("--once", "--resync").exit()).isZero();
+    other.assertEqualExports();
+  }
+
   @Test
   void rejectsSecondMirrorAndSecondDirection() throws Exception {
     MirrorPair rival = pair.with(folder.resolve("rival"));

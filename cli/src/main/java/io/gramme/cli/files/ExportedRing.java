@@ -18,7 +18,6 @@ import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import io.gramme.documents.Documents;
-import io.gramme.documents.RingStatus;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,7 +30,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * The selected types and buckets of a ring, in the order of an export. It needs only the routes of
@@ -140,12 +138,17 @@ final class ExportedRing implements ExportSource {
   @Override
   public void close() {}
 
-  /** The ids of the ring's versions, the current one first. They identify the ring. */
+  /**
+   * The identity of the ring. Without one, an export continues only at the same data directory,
+   * because rings with equal names of nodes have equal versions.
+   */
   @Override
   public List<String> versions() {
-    RingStatus ring = Documents.read(get("/admin/ring", "read its ring"), RingStatus.class);
-    return Stream.concat(Stream.of(ring.id()), ring.history().stream().map(RingStatus.Version::id))
-        .toList();
+    JsonNode self = get("/internal/self", "name its ring");
+    String ring = self.path("ring_id").asText("");
+    String directory = self.path("directory").asText(session.node());
+    String node = "node " + directory + " in " + self.path("ring_root").asText("");
+    return ring.isEmpty() ? List.of(node) : List.of(ring, node);
   }
 
   private Map<String, Object> read(Scope scope) {

@@ -24,13 +24,13 @@ final class Checkpoints implements AutoCloseable {
 
   /**
    * Returns where this run begins. A position is valid only for the same items and the same data
-   * directory: another ring can have the address, and lack what was sent. Another treatment of
-   * existing keys begins at the start too.
+   * directory in the same ring: another ring can have the address, and lack what was sent. Another
+   * treatment of existing keys begins at the start too.
    */
-  Position begin(Source source, String nodeDirectory, ExistingKeys existing, Consumer<String> notes)
+  Position begin(Source source, String node, ExistingKeys existing, Consumer<String> notes)
       throws IOException {
     String treatment = existing == ExistingKeys.PROTECT ? "" : " " + existing;
-    subject = source.fingerprint().map(it -> nodeDirectory + " " + it + treatment).orElse("");
+    subject = source.fingerprint().map(it -> node + " " + it + treatment).orElse("");
     boolean continues =
         !subject.isEmpty()
             && subject.equals(reached.subject())

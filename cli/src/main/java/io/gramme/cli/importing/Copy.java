@@ -1,8 +1,10 @@
 package io.gramme.cli.importing;
 
+import io.gramme.cli.importing.BucketClaims.Claim;
 import io.gramme.cli.records.RecordSender;
 import io.gramme.cli.records.RingProperties;
 import io.gramme.cli.records.RingRecords;
+import io.gramme.cli.records.StoredRing;
 import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.StoppedException;
@@ -32,6 +34,7 @@ final class Copy implements Mode {
   private final Source source;
   private final String claimant;
   private final RecordSender sender;
+  private final StoredRing ring;
   private final RingRecords records;
   private final RingProperties properties;
   private final StateDirectory state;
@@ -57,6 +60,7 @@ final class Copy implements Mode {
     this.source = source;
     this.claimant = source instanceof LiveSource ? source.name() : FILES;
     this.sender = sender;
+    this.ring = StoredRing.of(session);
     this.records = records;
     this.properties = new RingProperties(session, false);
     this.state = state;
@@ -65,7 +69,8 @@ final class Copy implements Mode {
     this.report = report;
     this.existing = existing;
     StateDirectory.Position position =
-        checkpoints.begin(source, sender.directory(), existing, report::note);
+        checkpoints.begin(
+            source, sender.directory() + " in " + ring.root(), existing, report::note);
     this.finished = position.items();
     report.resume(Counts.of(position.counts()));
   }
@@ -101,16 +106,15 @@ final class Copy implements Mode {
                 () ->
                     refused(
                         "This ring has no bucket type " + bucket.type() + ". Create it first."));
-    RecordPage ring = records.read(bucket, List.of());
-    claim(ring.ring(), bucket, ring.nowMillis());
+    RecordPage page = records.read(bucket, List.of());
+    long claimMillis = claim(bucket, page.nowMillis());
     if (!effective.lifetime().equals(Lifetime.ENDLESS))
       report.note(
           RingProperties.nameOf(scope)
               + ": gramme_expires_in does not apply to imported values. They keep the expiry of the source, or have none.");
-    Target target = new Target(bucket, effective, ring.maxValueBytes(), ring.maxMetadataBytes());
+    Target target = new Target(bucket, effective, page.maxValueBytes(), page.maxMetadataBytes());
     if (effective.isConsistent())
-      return new ConsistentCopy(
-          target, claims.millisOf(ring.ring(), bucket), existing, state.writer(), records, sender);
+      return new ConsistentCopy(target, claimMillis, existing, state.writer(), records, sender);
     var situation =
         new KeyChange.Situation(
             effective.keepsSiblings(), !(source instanceof LiveSource), existing);
@@ -119,24 +123,35 @@ final class Copy implements Mode {
 
   /**
    * In a bucket that others have filled, each key would get a sibling, or count twice. An option
-   * permits one run there, and claims nothing for later ones.
+   * permits one run there, and claims nothing for later ones. Returns the time of the bucket's
+   * claim; 0 without one.
    */
-  private void claim(String ring, Bucket bucket, long nowMillis) {
-    Optional<String> earlier = claims.sourceOf(ring, bucket);
-    if (earlier.equals(Optional.of(claimant))) return;
-    Scope scope = Scope.of(bucket);
-    if (!properties.hasKeys(scope)) onFiles(() -> claims.add(ring, bucket, claimant, nowMillis));
-    else if (existing == ExistingKeys.PROTECT)
-      throw refused(
-          "The %s is not empty, and %s. Name the state directory of its import with --state, or use an empty bucket. To import into it as it is, add --add-missing, which keeps its values, or --overwrite, which replaces them."
-              .formatted(
-                  RingProperties.nameOf(scope),
-                  earlier
-                      .map(other -> state.path() + " has filled it from " + other)
-                      .orElse(
-                          "no import with the state directory "
-                              + state.path()
-                              + " has filled it")));
+  private long claim(Bucket bucket, long nowMillis) {
+    try {
+      Optional<Claim> earlier = claims.confirm(ring, bucket);
+      boolean isOwn = earlier.filter(it -> it.source().equals(claimant)).isPresent();
+      if (!isOwn && !properties.hasKeys(Scope.of(bucket))) {
+        claims.add(new Claim(ring, bucket, claimant, nowMillis));
+        return nowMillis;
+      }
+      if (!isOwn && existing == ExistingKeys.PROTECT) throw filled(bucket, earlier);
+      return earlier.map(Claim::millis).orElse(0L);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private StoppedException filled(Bucket bucket, Optional<Claim> earlier) {
+    return refused(
+        "The %s is not empty, and %s. Name the state directory of its import with --state, or use an empty bucket. To import into it as it is, add --add-missing, which keeps its values, or --overwrite, which replaces them."
+            .formatted(
+                RingProperties.nameOf(Scope.of(bucket)),
+                earlier
+                    .map(other -> state.path() + " has filled it from " + other.source())
+                    .orElse(
+                        "no import with the state directory "
+                            + state.path()
+                            + " has filled it in this ring")));
   }
 
   @Override
@@ -155,17 +170,10 @@ final class Copy implements Mode {
   @Override
   public void forEachSweptBucket(Set<Bucket> named, Consumer<Bucket> action) {
     if (source instanceof LiveSource live)
-      claims.bucketsOf(claimant).stream()
+      claims.bucketsOf(ring, claimant).stream()
           .filter(live::includes)
-          .filter(this::isClaimedHere)
+          .filter(bucket -> properties.read(Scope.of(bucket)).isPresent())
           .forEach(action);
-  }
-
-  private boolean isClaimedHere(Bucket bucket) {
-    return properties.read(Scope.of(bucket)).isPresent()
-        && claims
-            .sourceOf(records.read(bucket, List.of()).ring(), bucket)
-            .equals(Optional.of(claimant));
   }
 
   private static void onFiles(FileWork work) {

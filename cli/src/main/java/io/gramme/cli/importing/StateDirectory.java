@@ -35,7 +35,7 @@ public final class StateDirectory implements AutoCloseable {
   /**
    * How far an interrupted run has come.
    *
-   * @param subject the node's data directory and the fingerprint of the source
+   * @param subject the node's data directory, its ring, and the fingerprint of the source
    * @param items the number of the source's items that are finished
    * @param counts their outcomes
    * @param rejectedBytes the size of their lines in {@link RejectedKeys}

@@ -2,8 +2,10 @@ package io.gramme.cli.mirror;
 
 import io.gramme.cli.files.Selection;
 import io.gramme.cli.importing.FollowingCopy;
+import io.gramme.cli.mirror.Progress.Rings;
 import io.gramme.cli.records.RecordSender;
 import io.gramme.cli.records.RingRetries;
+import io.gramme.cli.records.StoredRing;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.terminal.Console;
@@ -46,6 +48,39 @@ record Link(Site source, Site target, Selection selection, MirrorFolder folder, 
         selection.text(),
         folder.conflicts().count(),
         completeMillis);
+  }
+
+  /** Reads the rings that the addresses lead to now. */
+  Rings rings() {
+    return new Rings(StoredRing.of(source.session()), StoredRing.of(target.session()));
+  }
+
+  /**
+   * Requires the source of the folder. A cursor shows that only while the mirror follows a bucket.
+   *
+   * @throws CannotContinueException for another ring
+   */
+  void requireOwnSource() {
+    Rings own = folder.progress().rings();
+    folder.bindTo(new Rings(confirmed(own.source(), source, "source"), own.target()));
+  }
+
+  /**
+   * Requires the target of the folder. A restored copy of it has the key of the mirror too.
+   *
+   * @throws CannotContinueException for another ring
+   */
+  void requireOwnTarget() {
+    Rings own = folder.progress().rings();
+    folder.bindTo(new Rings(own.source(), confirmed(own.target(), target, "target")));
+  }
+
+  private static StoredRing confirmed(StoredRing own, Site site, String role) {
+    StoredRing current = StoredRing.of(site.session());
+    if (own.admits(current)) return own.after(current);
+    throw CannotContinueException.needsResync(
+        "The %s is another ring than in the last round: it was restored, or %s is the wrong address."
+            .formatted(role, site.name()));
   }
 
   /** Throws if an operator has ended this mirror. */

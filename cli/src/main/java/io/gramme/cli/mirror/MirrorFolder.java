@@ -120,6 +120,11 @@ final class MirrorFolder implements AutoCloseable {
     }
   }
 
+  /** Sets the rings that the next {@link #store} writes together with its places. */
+  void bindTo(Progress.Rings rings) {
+    progress = progress.with(rings);
+  }
+
   void store(long round, Map<Bucket, Place> places) {
     store(round, places, progress.directories());
   }
@@ -127,7 +132,8 @@ final class MirrorFolder implements AutoCloseable {
   /** Stores the conflicts first: a cursor must not pass a key that neither side names. */
   void store(long round, Map<Bucket, Place> places, Set<String> directories) {
     Progress next =
-        new Progress(progress.folder(), round, places, conflicts.unnamed(), directories);
+        new Progress(
+            progress.folder(), round, places, conflicts.unnamed(), directories, progress.rings());
     String lines = conflicts.lines();
     try {
       if (!lines.equals(rejected) || !rejectedFile.exists()) rejectedFile.replace(lines);

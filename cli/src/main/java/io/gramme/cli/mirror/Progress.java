@@ -3,6 +3,7 @@ package io.gramme.cli.mirror;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gramme.cli.records.StoredRing;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.core.codec.PercentCode;
 import io.gramme.core.model.Bucket;
@@ -20,15 +21,22 @@ import java.util.stream.Collectors;
  * @param round the run number that the target has stored last; 0 before the first
  * @param unnamedConflicts the conflicts for which {@link Conflicts} has no room
  * @param directories the data directories of the target that store the copy
+ * @param rings the rings to which all this applies
  */
 record Progress(
     String folder,
     long round,
     Map<Bucket, Place> places,
     long unnamedConflicts,
-    Set<String> directories) {
+    Set<String> directories,
+    Rings rings) {
 
   private static final int FORMAT = 1;
+
+  /** The two ends of a mirror. */
+  record Rings(StoredRing source, StoredRing target) {
+    static final Rings UNKNOWN = new Rings(StoredRing.UNKNOWN, StoredRing.UNKNOWN);
+  }
 
   /** The ends whose lists of a bucket are unfinished. */
   enum Unlisted {
@@ -68,7 +76,7 @@ record Progress(
 
   /** The progress of a new folder. */
   static Progress start() {
-    return new Progress(UUID.randomUUID().toString(), 0, Map.of(), 0, Set.of());
+    return new Progress(UUID.randomUUID().toString(), 0, Map.of(), 0, Set.of(), Rings.UNKNOWN);
   }
 
   /**
@@ -92,7 +100,20 @@ record Progress(
         tree.required("round").asLong(),
         places,
         tree.required("unnamed_conflicts").asLong(),
-        tree.path("directories").valueStream().map(JsonNode::asText).collect(Collectors.toSet()));
+        tree.path("directories").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),
+        new Rings(ringIn(tree.path("source")), ringIn(tree.path("target"))));
+  }
+
+  private static StoredRing ringIn(JsonNode tree) {
+    return StoredRing.of(tree.path("root").asText(), tree.path("founders").asText());
+  }
+
+  private static ObjectNode documentOf(StoredRing ring) {
+    return NodeSession.document("root", ring.root(), "founders", ring.founders());
+  }
+
+  Progress with(Rings other) {
+    return new Progress(folder, round, places, unnamedConflicts, directories, other);
   }
 
   static Bucket bucketIn(JsonNode tree) {
@@ -114,6 +135,8 @@ record Progress(
                 .put("lists", place.lists().name())
                 .put("continuation", place.continuation()));
     directories.forEach(tree.putArray("directories")::add);
+    tree.set("source", documentOf(rings.source()));
+    tree.set("target", documentOf(rings.target()));
     return tree;
   }
 

@@ -70,6 +70,7 @@ record Registration(Link link, boolean resynchronizes) {
           "The " + RingProperties.nameOf(Scope.of(bucket)) + " " + Conflicts.FILLED + ".");
     link.folder().beginRunAfter(link.folder().writer());
     announce(mirrors, sender, 0);
+    link.folder().bindTo(link.rings());
     link.folder().store(link.folder().writer().run(), Map.of());
   }
 
@@ -104,6 +105,7 @@ record Registration(Link link, boolean resynchronizes) {
     for (int i = 0; i < LEAD_RUNS; i++) ahead = ahead.next(0, 0);
     link.folder().beginRunAfter(ahead);
     link.folder().conflicts().clear();
+    link.folder().bindTo(link.rings());
     link.folder().store(link.folder().writer().run(), places);
     announce(mirrors, sender, earlier.map(it -> it.completeMillisOf(link.selection())).orElse(0L));
   }

@@ -93,6 +93,7 @@ final class Round {
     link.folder().beginRunAfter(link.folder().writer());
     RecordSender sender = link.newSender();
     MirrorKeys atStart = checkTarget();
+    if (plan.isFull()) link.requireOwnTarget();
     FollowingCopy run = link.run(sender, atStart);
     if (listAgainAfterLoss(sender.directories())) {
       store(run, link.record(0));
@@ -102,6 +103,7 @@ final class Round {
     Optional<Survey> survey =
         plan.isFull() || known.needsList() ? Optional.of(survey()) : Optional.empty();
     readFeeds();
+    if (survey.isPresent()) link.requireOwnSource();
     survey.ifPresent(this::follow);
     for (BucketRound each : buckets)
       if (each.isRead()) failures.attempt(() -> each.readLists(budget));

@@ -3,6 +3,8 @@ package io.gramme.cli.importing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gramme.cli.importing.BucketClaims.Claim;
+import io.gramme.cli.records.StoredRing;
 import io.gramme.core.causality.ImportWriter;
 import io.gramme.core.model.Bucket;
 import java.io.IOException;
@@ -15,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class StateDirectoryTest {
+
+  private static final String ROOT = "a".repeat(32);
 
   @TempDir Path folder;
 
@@ -70,11 +74,26 @@ class StateDirectoryTest {
   void keepsClaimsBesideALineThatACrashHasCut() throws IOException {
     Path file = folder.resolve("buckets");
     Bucket bucket = Bucket.of("a b\n");
-    Files.writeString(file, "\nring default cut fil");
-    new BucketClaims(file).add("ring", bucket, "Riak at h:1", 17);
+    StoredRing ring = StoredRing.of(ROOT, "");
+    Files.writeString(file, "\n" + ROOT + " default cut fil\n" + ROOT + " default cut files . [12");
+    Claim claim = new Claim(ring, bucket, "Riak at h:1", 17);
+    new BucketClaims(file).add(claim);
     BucketClaims claims = new BucketClaims(file);
-    assertThat(claims.sourceOf("ring", bucket)).contains("Riak at h:1");
-    assertThat(claims.sourceOf("other", bucket)).isEmpty();
-    assertThat(claims.sourceOf("ring", Bucket.of("cut"))).isEmpty();
+    assertThat(claims.confirm(ring, bucket)).contains(claim);
+    assertThat(claims.confirm(StoredRing.of("b".repeat(32), ""), bucket)).isEmpty();
+    assertThat(claims.confirm(ring, Bucket.of("cut"))).isEmpty();
+  }
+
+  @Test
+  void bindsAReleasedClaimToTheFoundersOfTheFirstRingWithItsRoot() throws IOException {
+    Path file = Files.writeString(folder.resolve("buckets"), "\n" + ROOT + " default b files . 17");
+    String shared = "2".repeat(16);
+    StoredRing first = StoredRing.of(ROOT, "1".repeat(16) + "," + shared);
+    assertThat(new BucketClaims(file).confirm(first, Bucket.of("b"))).isPresent();
+
+    BucketClaims claims = new BucketClaims(file);
+    assertThat(claims.bucketsOf(StoredRing.of(ROOT, "3".repeat(16)), "files")).isEmpty();
+    assertThat(claims.confirm(StoredRing.of(ROOT, shared), Bucket.of("b")).map(Claim::millis))
+        .contains(17L);
   }
 }
