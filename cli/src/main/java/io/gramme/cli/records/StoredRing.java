@@ -55,7 +55,9 @@ public record StoredRing(RingIdentity identity) {
 
   /** Whether the work may continue at a ring. */
   public boolean admits(StoredRing current) {
-    return !identity.excludes(current.identity);
+    return identity.isNone()
+        || current.identity.isNone()
+        || identity.isSameHistory(current.identity);
   }
 
   /** What to store after a visit of an admitted ring. A node can know less than an earlier one. */
