@@ -95,10 +95,14 @@ public record RingIdentity(RingId root, String founders) {
     return root.equals(other.root) && !closed().excludes(other.closed());
   }
 
+  /** Whether the ring comes from a restore of all its members. */
+  public boolean isRestored() {
+    return root.hex().endsWith(END_OF_RESTORED_ROOT);
+  }
+
   /** Whether this ring is restored, and both go back to one ring. */
   public boolean isRestoredRelativeOf(RingIdentity other) {
-    return root.hex().endsWith(END_OF_RESTORED_ROOT)
-        && (leadsTo(other.root, root) || leadsTo(root, other.root));
+    return isRestored() && (leadsTo(other.root, root) || leadsTo(root, other.root));
   }
 
   private static boolean leadsTo(RingId earlier, RingId later) {

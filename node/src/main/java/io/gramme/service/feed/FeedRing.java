@@ -5,6 +5,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Layout;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import io.gramme.core.ring.RingVersion;
 import java.util.Collections;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.TreeSet;
 public final class FeedRing {
 
   private final Digest id;
+  private final boolean isRestored;
   private final Ring ring;
   private final SortedMap<Digest, NodeId> participants = new TreeMap<>();
   private final NavigableMap<Long, RingVersion> byEpoch = new TreeMap<>();
@@ -32,6 +34,7 @@ public final class FeedRing {
    */
   public FeedRing(RingId root, Ring ring, List<RingVersion> history) {
     this.id = Digest.of(root);
+    this.isRestored = RingIdentity.of(root).isRestored();
     this.ring = ring;
     for (NodeId node : ring.participants()) participants.put(Digest.of(node), node);
     // Of two versions with one epoch, the later one has won.
@@ -41,6 +44,11 @@ public final class FeedRing {
 
   Digest id() {
     return id;
+  }
+
+  /** Whether the ring had another id before a restore. */
+  boolean isRestored() {
+    return isRestored;
   }
 
   long epoch() {

@@ -177,7 +177,12 @@ public final class FeedRound {
 
   private Optional<Outcome> mismatch(Cursor cursor) {
     if (!cursor.ring().equals(plan.ring().id()))
-      return Optional.of(new InvalidCursor("the cursor belongs to another ring"));
+      return Optional.of(
+          plan.ring().isRestored()
+              ? new Gone(
+                  Gone.Cause.LOST_LOGS,
+                  "changes may be missing: the cursor is older than the restore of this ring, or belongs to another ring")
+              : new InvalidCursor("the cursor belongs to another ring"));
     if (!cursor.bucket().equals(Digest.of(request.bucket())))
       return Optional.of(new InvalidCursor("the cursor belongs to another bucket"));
     if (cursor.feed() != plan.feed())

@@ -11,15 +11,18 @@ import io.gramme.core.model.Bucket;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.quorum.Quorum;
 import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingIdentity;
 import io.gramme.replica.changes.ChangeProtocol.Reason;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.service.feed.Feeds.Change;
+import io.gramme.service.feed.Feeds.Gone;
 import io.gramme.service.feed.Feeds.InvalidCursor;
 import io.gramme.service.feed.Feeds.Outcome;
 import io.gramme.service.feed.Feeds.Page;
 import io.gramme.service.feed.Feeds.Refused;
 import io.gramme.service.feed.Feeds.Unreadable;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -233,6 +236,12 @@ class FeedRoundTest {
     ring.root = RingId.NONE;
     assertThat(ring.outcome(start))
         .isEqualTo(new InvalidCursor("the cursor belongs to another ring"));
+  }
+
+  @Test
+  void reportsMissingChangesForACursorFromBeforeARestore() {
+    ring.root = RingIdentity.of(ring.root).restored(Instant.EPOCH, 1).root();
+    assertThat(ring.outcome(start)).isInstanceOf(Gone.class);
   }
 
   private static Outcome notReady(String why) {
