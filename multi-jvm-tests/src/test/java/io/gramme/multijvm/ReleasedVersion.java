@@ -17,7 +17,8 @@ final class ReleasedVersion {
   private static final String SECOND = "55467287";
   private static final String THIRD = "ba635eb5";
   private static final String FOURTH = "4b1a8da9";
-  private static final String LATEST = "5521042f";
+  private static final String FIFTH = "5521042f";
+  private static final String LATEST = "3f048fb6";
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
   private ReleasedVersion() {}
@@ -28,6 +29,11 @@ final class ReleasedVersion {
   static NodeClasses classes() {
     String given = System.getProperty("gramme.released", "");
     return NodeClasses.ofTree(given.isEmpty() ? build(LATEST) : Path.of(given));
+  }
+
+  /** The fifth release, which reads no ranges, and whose rings have no random identity. */
+  static NodeClasses classesOfFifth() {
+    return NodeClasses.ofTree(build(FIFTH));
   }
 
   /** The fourth release, which has no renewals and no Redis port. */
