@@ -6,6 +6,7 @@ import io.gramme.cli.Gramme;
 import io.gramme.cli.RecordedNodes;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.terminal.Console;
+import io.gramme.service.backup.Backups;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -153,13 +154,25 @@ class BackupAllTest {
     for (int i = 1; i <= 3; i++) endsWith(i, done("n" + i, false));
     nodes.respond("GET h3:1/admin/hints", 200, "{\"counted\":true,\"hints\":1}");
     assertThat(run("backup", "--all")).isZero();
-    assertThat(posts()).hasSize(3);
+    assertThat(posts()).filteredOn(each -> each.contains("\"run\"")).hasSize(3);
 
     nodes.respondLater(
         "GET h3:1/admin/hints",
         "{\"counted\":true,\"hints\":1,\"targets\":{\"n1\":{\"delivered\":1}}}");
     assertThat(run("backup", "--all")).isZero();
-    assertThat(posts()).hasSize(3 + 6);
+    assertThat(posts()).filteredOn(each -> each.contains("\"run\"")).hasSize(3 + 6);
+  }
+
+  @Test
+  void recordsCompleteRunAlsoWithoutKeep() {
+    for (int i = 1; i <= 3; i++) endsWith(i, done("n" + i, false));
+
+    assertThat(run("backup", "--all")).isZero();
+
+    assertThat(posts())
+        .filteredOn(each -> each.contains("/prune"))
+        .hasSize(3)
+        .allMatch(each -> each.endsWith("\"keep\":" + Backups.MAX_KEPT + "}"));
   }
 
   @Test
