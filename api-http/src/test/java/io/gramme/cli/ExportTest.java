@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -259,6 +260,45 @@ class ExportTest {
 
     assertThat(verify.exit()).isEqualTo(1);
     assertThat(verify.out() + verify.err()).contains("a/changed", "b/added");
+  }
+
+  @Test
+  void failsIfItsAddressLeadsToAnotherRingMeanwhile() throws Exception {
+    for (LocalRing ring : List.of(source, target)) {
+      ring.createType("moved", "");
+      ring.change(LocalRing.put("/types/moved/buckets/b/keys/k", ring.address()));
+    }
+    Path file = directory.resolve("moved.jsonl");
+
+    RestoreRun export =
+        run(
+            new MovingTo(target.address(), new AtomicBoolean()),
+            source,
+            "export",
+            "--type",
+            "moved",
+            "-o",
+            file);
+
+    assertThat(export.exit()).isEqualTo(1);
+    assertThat(export.err()).contains("belongs to another ring");
+    assertThat(file).doesNotExist();
+  }
+
+  /** Sends all requests to another address, from the first one for a bucket on. */
+  private record MovingTo(String address, AtomicBoolean hasMoved) implements NodeClient {
+
+    @Override
+    public NodeClient with(ConnectionOptions options) {
+      return this;
+    }
+
+    @Override
+    public ObjectResponse exchange(String node, ObjectRequest request)
+        throws NodeUnreachableException {
+      if (request.path().contains("/buckets/b/")) hasMoved.set(true);
+      return LocalRing.CLIENT.exchange(hasMoved.get() ? address : node, request);
+    }
   }
 
   /** Sends the reads of one bucket to a type that does not exist, so that the node rejects them. */

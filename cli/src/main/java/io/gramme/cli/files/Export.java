@@ -55,6 +55,7 @@ final class Export {
     try (KeyCount total = source.countKeys()) {
       if (start.isEmpty()) add(format.head());
       source.types().forEach((type, properties) -> addType(type, properties, total));
+      source.requireUnchanged();
       add(format.tail(keys));
       target.finish(part.toByteArray());
       return new Result(keys, leftOut);
@@ -106,6 +107,7 @@ final class Export {
           "Left out " + PrintableText.of(new KeyText(key).arguments() + ": " + e.getMessage()));
     }
     if (part.size() >= PART_BYTES) {
+      source.requireUnchanged();
       target.write(part.toByteArray(), new Position(key, keys, leftOut));
       part.reset();
     }

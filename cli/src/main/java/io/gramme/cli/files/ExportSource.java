@@ -50,6 +50,9 @@ interface ExportSource extends AutoCloseable {
    */
   List<String> versions();
 
+  /** Fails if the source has become another one since it was opened. Backups never do. */
+  default void requireUnchanged() {}
+
   @Override
   void close();
 

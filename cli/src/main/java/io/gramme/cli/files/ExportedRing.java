@@ -42,6 +42,7 @@ final class ExportedRing implements ExportSource {
   private final NodeSession session;
   private final RingRecords records;
   private final boolean hasNamedBuckets;
+  private final JsonNode self;
   private final Set<String> shownWarnings = new HashSet<>();
   private final SortedMap<String, Map<String, Object>> types = new TreeMap<>();
   private final SortedSet<Bucket> buckets = new TreeSet<>(Bucket.ORDER);
@@ -52,6 +53,7 @@ final class ExportedRing implements ExportSource {
   ExportedRing(NodeSession session, Selection selection) {
     this.session = session;
     this.records = new RingRecords(session);
+    this.self = readSelf();
     this.hasNamedBuckets = !selection.buckets().isEmpty();
     for (String type : selection.types().isEmpty() ? allTypes() : selection.types()) {
       types.put(type, read(Scope.ofType(type)));
@@ -144,11 +146,28 @@ final class ExportedRing implements ExportSource {
    */
   @Override
   public List<String> versions() {
-    JsonNode self = get("/internal/self", "name its ring");
+
     String ring = self.path("ring_id").asText("");
     String directory = self.path("directory").asText(session.node());
     String node = "node " + directory + " in " + self.path("ring_root").asText("");
     return ring.isEmpty() ? List.of(node) : List.of(ring, node);
+  }
+
+  /**
+   * The requests retry, so they can outlast a restore, or a move of the address to another ring.
+   */
+  @Override
+  public void requireUnchanged() {
+    if (self.has("ring_id") && !self.get("ring_id").equals(readSelf().get("ring_id")))
+      throw new StoppedException(
+          NodeResponse.Exit.REFUSED,
+          "The node at "
+              + session.node()
+              + " belongs to another ring than at the start of the export.");
+  }
+
+  private JsonNode readSelf() {
+    return get("/internal/self", "name its ring");
   }
 
   private Map<String, Object> read(Scope scope) {
