@@ -22,6 +22,7 @@
         <exclude>compare</exclude>
         <exclude>demo</exclude>
         <exclude>dev-cluster</exclude>
+        <exclude>drill</exclude>
         <exclude>measure-bulk</exclude>
         <exclude>measure-listing</exclude>
         <exclude>measure-mirror</exclude>

@@ -7,7 +7,9 @@ import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** The result of a command that has run in this process. */
 public record CommandRun(int exit, String out, String err) {
@@ -17,13 +19,29 @@ public record CommandRun(int exit, String out, String err) {
   }
 
   static CommandRun with(NodeClient client, String node, String input, String... arguments) {
+    return run(client, node, input, Console::sleep, arguments);
+  }
+
+  /**
+   * Runs a command that names its nodes.
+   *
+   * @param pauses the way to wait between two attempts
+   */
+  public static CommandRun pausing(
+      NodeClient client, Consumer<Duration> pauses, String... arguments) {
+    return run(client, "unused:1", "", pauses, arguments);
+  }
+
+  private static CommandRun run(
+      NodeClient client, String node, String input, Consumer<Duration> pauses, String[] arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     var streams =
         new Gramme.Streams(
             new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
             OutputStream.nullOutputStream(),
-            Console.Screen.NONE);
+            Console.Screen.NONE,
+            pauses);
     int exit =
         new Gramme(client, node, Map.of(), streams)
             .commandLine()

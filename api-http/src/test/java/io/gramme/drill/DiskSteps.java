@@ -1,0 +1,152 @@
+package io.gramme.drill;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+
+/** Gives a member an empty disk, an old one, or a restored one. */
+final class DiskSteps {
+
+  private DiskSteps() {}
+
+  static void wipe(Scene scene) {
+    String id = scene.victim();
+    scene.site().stop(List.of(scene.ring().members.get(id)));
+    scene.site().keepDisk(scene.ring(), id, scene.world().newPath("disk"));
+    startEmpty(scene, id);
+  }
+
+  /** The disks of the stopped member; otherwise those of all members, and of former ones. */
+  static List<Site.Disk> oldDisksFor(Ring ring) {
+    return ring.site.oldDisks.stream()
+        .filter(disk -> ring.stopped().map(disk.id()::equals).orElse(true))
+        .filter(disk -> ring.members.containsKey(disk.id()) || disk.history().equals(ring.history))
+        .toList();
+  }
+
+  static boolean hasRestoredDisk(Ring ring) {
+    return ring.site.restored.filter(oldDisksFor(ring)::contains).isPresent();
+  }
+
+  static void startOld(Scene scene) {
+    List<Site.Disk> disks = oldDisksFor(scene.ring());
+    Site.Disk latest =
+        scene.site().restored.filter(disks::contains).orElse(disks.get(disks.size() - 1));
+    Site.Disk disk = scene.is("latest") ? latest : scene.one(disks);
+    scene.site().restored = scene.site().restored.filter(it -> it != disk);
+    if (scene.ring().members.containsKey(disk.id())) startMemberFrom(scene, disk);
+    else startFormerMember(scene, disk);
+  }
+
+  /**
+   * Restores the directory of one member: from a fresh backup, or from its last one. With {@code
+   * later}, the directory waits among the old disks.
+   */
+  static void restore(Scene scene) {
+    Ring ring = scene.ring();
+    String id = scene.is("later") ? scene.one(ring.running()) : scene.victim();
+    if (!scene.is("last") && ring.running().contains(id)) BackupSteps.backUpOne(scene, id);
+    Optional<Site.Disk> disk = scene.world().backups.newestOf(id).flatMap(it -> unpack(scene, it));
+    if (scene.is("later")) {
+      disk.ifPresent(ring.site.oldDisks::add);
+      ring.site.restored = disk;
+    } else if (disk.isPresent()) startMemberFrom(scene, disk.get());
+    else startEmpty(scene, id);
+  }
+
+  /** Empty if the backup is too old. The remedy is an empty disk. */
+  private static Optional<Site.Disk> unpack(Scene scene, Backup backup) {
+    Path folder = scene.world().newPath("disk");
+    Outcome restore =
+        scene.world().commands.run("restore --from %s --data %s", backup.file(), folder);
+    Night night = backup.night();
+    if (restore.isDone())
+      return Optional.of(new Site.Disk(folder, backup.id(), night.history(), night.content()));
+    restore.requireRefusal("empty data directory");
+    Fault.require(Folders.walk(folder).size() <= 1, "files are left after %s", restore);
+    return Optional.empty();
+  }
+
+  private static void startEmpty(Scene scene, String id) {
+    start(scene, id, emptyHost(scene, id), key -> Permitted.ABSENT);
+  }
+
+  private static void startMemberFrom(Scene scene, Site.Disk disk) {
+    Ring ring = scene.ring();
+    Host host = emptyHost(scene, disk.id());
+    install(scene, disk, host);
+    if (disk.history().equals(ring.history)) {
+      start(scene, disk.id(), host, key -> disk.content().stored(key).or(Permitted.ABSENT));
+      return;
+    }
+    ring.site.start(Map.of(disk.id(), host));
+    awaitRefusal(ring, disk.id(), host);
+    ring.site.wipe(host);
+    start(scene, disk.id(), host, key -> Permitted.ABSENT);
+  }
+
+  /** A disk of another history has the address of its member, or asks the seeds. */
+  private static void awaitRefusal(Ring ring, String id, Host host) {
+    String other = ring.running().stream().filter(it -> !it.equals(id)).findFirst().orElseThrow();
+    String own = Response.document(ring.address(other), "/internal/self").path("ring_id").asText();
+    AtomicReference<String> foreign = new AtomicReference<>();
+    Waiting.until(
+        () -> {
+          foreign.set(Response.document(host.address(), "/internal/self").path("ring_id").asText());
+          Fault.require(!foreign.get().isEmpty(), "%s has not read its ring", host.name());
+        });
+    Fault.require(
+        !own.equals(foreign.get()), "%s takes a disk of an earlier history for its own", ring);
+    Waiting.until(
+        () -> {
+          String seen =
+              Response.get(ring.address(other), "/admin/overview").body()
+                  + Response.get(host.address(), "/admin/overview").body();
+          Fault.require(seen.contains("another ring"), "no status names the disk of another ring");
+        });
+  }
+
+  private static void startFormerMember(Scene scene, Site.Disk disk) {
+    Ring ring = scene.ring();
+    Host host = ring.spareHost(scene.random());
+    install(scene, disk, host);
+    ring.site.start(Map.of(disk.id(), host));
+    JsonNode epoch = Response.document(ring.address(), "/admin/ring").path("epoch");
+    Waiting.until(
+        () ->
+            Fault.require(
+                Response.document(host.address(), "/admin/ring").path("epoch").equals(epoch),
+                "the former member %s does not learn that it has left",
+                disk.id()));
+    ring.site.wipe(host);
+    scene.atRing("clear").requireDone();
+  }
+
+  /** Guarantees asks for the removal of the permit before the start from a snapshot. */
+  private static void install(Scene scene, Site.Disk disk, Host host) {
+    scene.note("copy %s, a directory of %s, to %s", disk.folder(), disk.id(), host.name());
+    Folders.copy(disk.folder(), host.data());
+    Folders.deleteFile(host.data().resolve("voter-permit"));
+  }
+
+  /** Takes the disk of a member away, and returns its host or another one. */
+  private static Host emptyHost(Scene scene, String id) {
+    Host old = scene.ring().members.get(id);
+    scene.site().wipe(old);
+
+    return scene.random().nextInt(3) == 0 ? scene.ring().spareHost(scene.random()) : old;
+  }
+
+  private static void start(Scene scene, String id, Host host, Function<Key, Permitted> remains) {
+    Ring ring = scene.ring();
+    for (Key key : ring.onlyOn(id))
+      ring.losses.permit(key, Losses.Row.LOST_DISK, remains.apply(key));
+    ring.members.put(id, host);
+    ring.site.start(Map.of(id, host));
+    ring.onWhole();
+  }
+}

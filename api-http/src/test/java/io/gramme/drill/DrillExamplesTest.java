@@ -1,0 +1,34 @@
+package io.gramme.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Short sequences of steps, each of which shows a fault in 0.5.0. */
+@Tag("long")
+class DrillExamplesTest {
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "a restore beside its original joins it | 5 restore-beside/earlier/a/5",
+        "one older backup revives deleted keys | 17 reap/keys/a/0 failed-backup/all/a/41 restore-ring/newest/a/80",
+        "a restored node starts after a reaping | 49 restore-node/later/a/25 reap/keys/a/83 old-disk/latest/a/67",
+        "a new ring deletes the backups of a lost one | 1 new-ring/in-place/a/1 backup/keep-1/a/1",
+        "a restored ring deletes those of its original | 37 restore-ring/earlier/a/72 backup/keep-1/a/74",
+        "an abandoned membership hides the newest backups | 1 replace/one/a/1 backup/all/a/1 restore-ring/earlier/a/1 backup/all/a/2",
+        "an export continues at another ring | 58 export/interrupted/a/43 new-ring/in-place/a/84 export/all/a/2",
+        "hidden siblings return after empty | 22 empty/reset/a/23",
+        "empty ignores the write quorum | 58 stop/one/a/2 empty/plain/a/20",
+        "a restored ring takes a disk of its original | 53 restore-ring/earlier/a/5 old-disk/latest/a/33",
+        "a hint keeps a hidden sibling | 65 stop/one/a/58 write/values/a/60 start/one/a/1",
+      })
+  void findsNoFaultInSequenceThatHadOne(String fault, String steps, @TempDir Path work) {
+    assertThat(DrillTest.faults(work, "--replay", steps)).as(fault).isEmpty();
+  }
+}

@@ -1,0 +1,82 @@
+package io.gramme.drill;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The runs of a mirror into the other site. All use one folder, whichever rings they meet. */
+final class Mirrors {
+
+  private static final int MAX_REMEDIES = 5;
+
+  /** The content of each target after the last run into it. */
+  private final Map<History, Model> afterLastRun = new HashMap<>();
+
+  private int folders;
+
+  void perform(Scene source) {
+    World world = source.world();
+    Site site = source.otherSite();
+    Scene target = source.at(site.ring.orElseGet(() -> RingSteps.createWithTypes(world, site)));
+    target.makeWhole();
+    for (Bucket bucket : world.buckets)
+      if (source.model().has(bucket, "gramme_changes", "false"))
+        PropertySteps.set(source, bucket, Map.of("gramme_changes", "true"));
+    boolean resynchronizes = wasWrittenByClients(target.ring());
+    for (int remedies = 0; ; remedies++) {
+      Outcome outcome = run(source, target.ring(), resynchronizes);
+      if (outcome.isDone() || outcome.isInterrupted()) break;
+      Fault.require(outcome.exit() == Outcome.REFUSED, "%s", outcome);
+      Fault.require(remedies < MAX_REMEDIES, "the remedies do not help: %s", outcome);
+      world.audit(target.ring());
+      resynchronizes |= followRemedy(source, target, outcome);
+    }
+    afterLastRun.put(target.ring().history, target.model().copy());
+  }
+
+  /** The manual forbids that, and only a resynchronization repairs it. */
+  private boolean wasWrittenByClients(Ring target) {
+    Model mirrored = afterLastRun.getOrDefault(target.history, target.model);
+    return target.model.keys().stream().anyMatch(key -> target.model.hasChanged(key, mirrored));
+  }
+
+  private Outcome run(Scene source, Ring target, boolean resynchronizes) {
+    Path state = source.world().folder.resolve("mirror" + folders);
+    String command =
+        "mirror --from %s --into %s --state %s --once %s"
+            .formatted(
+                source.ring().address(), target.address(), state, resynchronizes ? "--resync" : "");
+    Outcome outcome = source.world().commands.run(target, source.interruption(12), command);
+    Model content = source.model();
+    if (outcome.isDone()) {
+      for (Bucket bucket : content.buckets())
+        content.properties(bucket).forEach((name, value) -> target.model.set(bucket, name, value));
+      for (Key key : content.keys()) target.model.put(key, content.visible(key));
+    } else if (outcome.isInterrupted() || outcome.says("Conflicts:")) {
+      for (Key key : content.keys()) target.model.permit(key, content.visible(key));
+      for (Bucket bucket : content.buckets()) PropertySteps.adopt(target, bucket, content);
+    }
+    return outcome;
+  }
+
+  /** Does what a refusal asks for. Returns whether that is a resynchronization. */
+  private boolean followRemedy(Scene source, Scene target, Outcome refusal) {
+    if (refusal.says("mirror end --node")) source.atRing("mirror end").requireDone();
+    else if (refusal.says("empty the bucket")) emptyAll(target);
+    else if (refusal.says("empty buckets there, and a new folder")) {
+      emptyAll(target);
+      folders++;
+    } else {
+      Fault.require(
+          refusal.says("--resync") || refusal.says("Conflicts:"), "no remedy: %s", refusal);
+      return true;
+    }
+    return false;
+  }
+
+  private static void emptyAll(Scene target) {
+    Scene plain = new Scene(target.world(), target.ring(), "plain", target.random());
+    for (Bucket bucket : target.model().buckets())
+      if (!target.model().isEmpty(bucket)) EmptyStep.empty(plain, bucket);
+  }
+}

@@ -1,0 +1,39 @@
+package io.gramme.drill;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A moment at which backups were made.
+ *
+ * @param number grows with the time
+ * @param content the model of the ring then
+ * @param members all members, also those without a backup
+ */
+record Night(
+    int number,
+    Night.Form form,
+    History history,
+    Model content,
+    List<String> members,
+    Map<Key, List<String>> primaries) {
+
+  enum Form {
+    COMPLETE_RUN,
+    FAILED_RUN,
+    ONE_BY_ONE,
+    ONE_MEMBER
+  }
+
+  static Night of(int number, Form form, Ring ring) {
+    Map<Key, List<String>> primaries = new HashMap<>();
+    ring.model.keys().forEach(key -> primaries.put(key, ring.primaries(key)));
+    List<String> members = List.copyOf(ring.members.keySet());
+    return new Night(number, form, ring.history, ring.model.copy(), members, primaries);
+  }
+
+  boolean isComplete() {
+    return form == Form.COMPLETE_RUN || form == Form.ONE_BY_ONE;
+  }
+}

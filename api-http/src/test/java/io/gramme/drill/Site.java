@@ -1,0 +1,79 @@
+package io.gramme.drill;
+
+import io.gramme.process.RestartingNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The hosts of one ring, and the disks that its operator has put aside. */
+final class Site {
+
+  static final int HOSTS = 5;
+
+  /**
+   * A data directory that no node uses.
+   *
+   * @param content the model of its ring when the directory was last current
+   */
+  record Disk(Path folder, String id, History history, Model content) {}
+
+  final String name;
+  final List<Host> hosts;
+  final List<Disk> oldDisks = new ArrayList<>();
+  Optional<Ring> ring = Optional.empty();
+
+  /** The one among the old disks that was restored for a later start. */
+  Optional<Disk> restored = Optional.empty();
+
+  private final Transcript transcript;
+  private final Map<Host, RestartingNode> running = new ConcurrentHashMap<>();
+
+  Site(String name, List<Host> hosts, Transcript transcript) {
+    this.name = name;
+    this.hosts = hosts;
+    this.transcript = transcript;
+  }
+
+  /** Starts nodes, whose seeds are the hosts of this site. */
+  void start(Map<String, Host> nodes) {
+    Waiting.together(nodes.keySet(), id -> start(id, nodes.get(id), hosts));
+  }
+
+  void start(String id, Host host, List<Host> seeds) {
+    transcript.add("start %s on %s (%s)", id, host.name(), host.address());
+    running.put(host, host.start(id, seeds));
+  }
+
+  void stop(Collection<Host> stopped) {
+    Waiting.together(
+        stopped.stream().filter(this::isRunning).toList(),
+        host -> {
+          transcript.add("stop the node on %s", host.name());
+          running.remove(host).stop();
+        });
+  }
+
+  boolean isRunning(Host host) {
+    return running.containsKey(host);
+  }
+
+  /** Stops the node of a host, and leaves the host with an empty disk. */
+  void wipe(Host host) {
+    stop(List.of(host));
+    if (Files.notExists(host.data())) return;
+    transcript.add("remove the data directory of %s", host.name());
+    Folders.delete(host.data());
+  }
+
+  /** Keeps a copy of a stopped member's disk. */
+  void keepDisk(Ring of, String id, Path copy) {
+    Folders.copy(of.members.get(id).data(), copy);
+
+    oldDisks.add(new Disk(copy, id, of.history, of.lastSeenBy(id)));
+  }
+}
