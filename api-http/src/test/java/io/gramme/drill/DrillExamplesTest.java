@@ -26,6 +26,7 @@ class DrillExamplesTest {
         "hidden siblings return after empty | 22 empty/reset/a/23",
         "empty ignores the write quorum | 58 stop/one/a/2 empty/plain/a/20",
         "a restored ring takes a disk of its original | 53 restore-ring/earlier/a/5 old-disk/latest/a/33",
+        "only the seeds show another ring | 1 move/all/a/8 new-ring/in-place/a/25 old-disk/latest/a/46",
         "a hint keeps a hidden sibling | 65 stop/one/a/58 write/values/a/60 start/one/a/1",
       })
   void findsNoFaultInSequenceThatHadOne(String fault, String steps, @TempDir Path work) {

@@ -1,14 +1,17 @@
 package io.gramme.cluster.ringstate;
 
 import io.gramme.cluster.liveness.NodeDescriptor;
+import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.cluster.ringstate.RingProtocol.MeetMember;
 import io.gramme.cluster.ringstate.RingProtocol.Outcome;
 import io.gramme.cluster.ringstate.RingProtocol.Refused;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -43,13 +46,16 @@ final class MemberSearch extends AbstractBehavior<MemberSearch.Command> {
    * @param seeds {@code host:port} of each; names are resolved again for each request
    * @param every the interval between two requests
    * @param keeper stores the ring state of this node
+   * @param otherRing receives the reason if a seed belongs to another ring, and otherwise an empty
+   *     text
    */
   record Dependencies(
       NodeDescriptor self,
       List<String> seeds,
       SeedClient client,
       Duration every,
-      ActorRef<RingProtocol.Command> keeper) {}
+      ActorRef<RingProtocol.Command> keeper,
+      Consumer<String> otherRing) {}
 
   private final Dependencies dependencies;
 
@@ -66,6 +72,7 @@ final class MemberSearch extends AbstractBehavior<MemberSearch.Command> {
   private MemberSearch(
       ActorContext<Command> context, TimerScheduler<Command> timers, Dependencies dependencies) {
     super(context);
+    context.setLoggerName(MemberSearch.class);
     this.dependencies = dependencies;
     // After a restart, the members usually answer before the first request.
     timers.startTimerWithFixedDelay(
@@ -93,6 +100,7 @@ final class MemberSearch extends AbstractBehavior<MemberSearch.Command> {
 
   private Behavior<Command> onIdentified(Identified message) {
     String seed = message.seed();
+    if (message.node().isEmpty() && results.remove(seed) != null) reportOtherRing();
     Optional<NodeDescriptor> other =
         message
             .node()
@@ -138,6 +146,32 @@ final class MemberSearch extends AbstractBehavior<MemberSearch.Command> {
               "Seed {} cannot help to find the members of this ring: {}",
               message.seed(),
               String.join("; ", refused.reasons()));
+    if (isNew) reportOtherRing();
     return this;
+  }
+
+  private void reportOtherRing() {
+    dependencies
+        .otherRing()
+        .accept(
+            results.values().stream()
+                .flatMap(it -> otherRing(it).stream())
+                .min(Comparator.naturalOrder())
+                .orElse(""));
+  }
+
+  /** The sentence that a probe has for such a node, with the remedy that ends the refusal. */
+  private static Optional<String> otherRing(KeeperAnswered result) {
+    if (!(result.outcome() instanceof Refused refused)) return Optional.empty();
+    String[] parts =
+        String.join("; ", refused.reasons()).split(RingRules.BELONGS_TO_ANOTHER_RING, 2);
+    return parts.length < 2
+        ? Optional.empty()
+        : Optional.of(
+            "a node "
+                + result.node().id()
+                + ProbeAnswer.OF_ANOTHER_RING
+                + result.seed()
+                + parts[1]);
   }
 }

@@ -3,7 +3,8 @@ package io.gramme.cluster.ringstate;
 /**
  * Whether this node belongs to a ring and may serve requests.
  *
- * @param message a description for operators; empty for a member
+ * @param message a description for operators. For a member it is empty, unless the node reaches no
+ *     other member, and a seed belongs to another ring
  */
 public record MembershipStatus(Kind kind, String message) {
 

@@ -101,6 +101,9 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
   /** The result of the last request to a seed, for operators. */
   record SeedStatusChanged(String message) implements Command {}
 
+  /** The reason if a seed of this member belongs to another ring; empty if none does. */
+  record SeedRingChanged(String reason) implements Command {}
+
   private record Introduced(IntroductionReply reply) implements Command {}
 
   private record Merged(GossipMessage message, RingState state, ActorRef<Command> replyTo)
@@ -157,6 +160,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
   private boolean isRestoredInPlace;
   private long turns;
   private String waiting;
+  private String otherRing = "";
   private PeerEndpoints endpoints = PeerEndpoints.NONE;
   private MembershipStatus membershipStatus = MembershipStatus.UNKNOWN;
   private Peers peers = Peers.NONE;
@@ -197,6 +201,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
         .onMessage(PeersAnswered.class, this::onPeersAnswered)
         .onMessage(RingHostsFound.class, this::onRingHostsFound)
         .onMessage(SeedStatusChanged.class, this::onSeedStatusChanged)
+        .onMessage(SeedRingChanged.class, this::onSeedRingChanged)
         .onMessage(Introduced.class, this::onIntroduced)
         .onMessage(Merged.class, this::onMerged)
         .onMessage(GossipDue.class, this::onGossipDue)
@@ -284,6 +289,11 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
     return update();
   }
 
+  private Behavior<Command> onSeedRingChanged(SeedRingChanged message) {
+    otherRing = message.reason();
+    return update();
+  }
+
   private Behavior<Command> onIntroduced(Introduced message) {
     boolean isAccepted = message.reply().objection().isEmpty();
     if (isAccepted) dependencies.accepted().accept(message.reply());
@@ -339,6 +349,9 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
         isStateRead
             ? rules.membershipStatus(state, gossipSender.acceptance(), waiting)
             : MembershipStatus.UNKNOWN;
+    // A node that reaches a member has found its own ring, whatever its seeds are.
+    if (!peers.reachable().isEmpty()) otherRing = "";
+    if (status.mayServe()) status = new MembershipStatus(status.kind(), otherRing);
     if (!status.equals(membershipStatus)) {
       if (status.kind() != membershipStatus.kind() || logged.size() == MAX_LOGGED) logged.clear();
       if (logged.add(status))

@@ -34,6 +34,9 @@ record RingRules(NodeDescriptor self) {
   /** The highest number of staged changes, so that operators can read a plan. */
   static final int MAX_STAGED = 256;
 
+  /** The words by which {@link MemberSearch} recognizes a refusal of {@link #meet}. */
+  static final String BELONGS_TO_ANOTHER_RING = " belongs to another ring";
+
   /** The result of a command. */
   sealed interface Decision {}
 
@@ -94,7 +97,7 @@ record RingRules(NodeDescriptor self) {
                 + member.id()
                 + " at "
                 + member.http()
-                + " belongs to another ring"
+                + BELONGS_TO_ANOTHER_RING
                 + state.identity().remedyBeside(delta.identity()));
       return new Accept(delta.with(delta.addresses().with(member.id(), member.address())));
     } catch (MalformedBytesException e) {

@@ -51,6 +51,7 @@ final class SeedTasks {
   }
 
   private ActorRef<MemberSearch.Command> startSearch(List<String> addresses) {
+    ActorRef<RingGossip.Command> gossip = context.getSelf();
     return context.spawnAnonymous(
         MemberSearch.create(
             new MemberSearch.Dependencies(
@@ -58,7 +59,8 @@ final class SeedTasks {
                 addresses,
                 dependencies.client(),
                 EVERY,
-                dependencies.keeper())));
+                dependencies.keeper(),
+                reason -> gossip.tell(new RingGossip.SeedRingChanged(reason)))));
   }
 
   private ActorRef<SeedJoiner.Command> startJoiner() {

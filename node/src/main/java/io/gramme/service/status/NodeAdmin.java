@@ -308,7 +308,11 @@ public final class NodeAdmin implements Admin {
     Optional<String> refusal =
         Optional.ofNullable(view.probeAnswers().get(id))
             .flatMap(answer -> answer.refusal(view.state().identity(), view.formats()));
-    return refusal.orElse(isMember ? "" : "leaves after the transfer of its partitions");
+    if (refusal.isPresent()) return refusal.get();
+    MembershipStatus own = view.membershipStatus();
+    if (own.mayServe() && !own.message().isEmpty() && !id.equals(descriptor.id()))
+      return "among the seeds, " + own.message();
+    return isMember ? "" : "leaves after the transfer of its partitions";
   }
 
   @Override

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.FishingOutcomes;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -38,6 +39,7 @@ class MemberSearchTest {
       ActorTestKit.create("search", ConfigFactory.parseString("pekko.loglevel = OFF"));
 
   private final TestProbe<RingProtocol.Command> keeper = kit.createTestProbe();
+  private final AtomicReference<String> otherRing = new AtomicReference<>("");
   private final Seeds seeds = new Seeds(new ConcurrentHashMap<>(), new AtomicInteger());
 
   /**
@@ -75,7 +77,8 @@ class MemberSearchTest {
                 List.of(addresses),
                 seeds,
                 Duration.ofMillis(10),
-                keeper.getRef())));
+                keeper.getRef(),
+                otherRing::set)));
   }
 
   @Test
@@ -88,6 +91,20 @@ class MemberSearchTest {
     assertThat(meet.member()).isEqualTo(descriptor(BOB, 2));
     assertThat(meet.snapshot()).isEqualTo(SNAPSHOT);
     assertThat(keeper.expectMessageClass(MeetMember.class).member()).isEqualTo(descriptor(CAT, 2));
+  }
+
+  @Test
+  void reportsSeedOfAnotherRingUntilItStops() {
+    String reason = "node bob" + RingRules.BELONGS_TO_ANOTHER_RING + ". A remedy";
+    seeds.nodes().put("two:1", descriptor(BOB, 2));
+    searchAt("two:1");
+
+    keeper.expectMessageClass(MeetMember.class).replyTo().tell(Refused.because(reason));
+    Awaitility.await()
+        .until(otherRing::get, "a node bob of another ring answers at two:1. A remedy"::equals);
+
+    seeds.nodes().clear();
+    Awaitility.await().until(otherRing::get, String::isEmpty);
   }
 
   @Test
