@@ -118,10 +118,12 @@ record Audit(World world, Ring ring) {
         Permitted.of(seen),
         replicas);
     if (seen.isEmpty() || !ring.model.hidesSiblings(key.bucket())) return;
-    JsonNode dots = replicas.get(ring.primaries(key).get(0)).path("dots");
+    JsonNode first = replicas.get(ring.primaries(key).get(0));
+    JsonNode dots = first.path("dots");
     Permitted stored = storedAfter(key, ring.losses.announced(key));
+    // A slow coordinator gets a successor, and both can store a version of one write.
     Fault.require(
-        dots.size() <= stored.mostTexts(),
+        dots.size() - first.path("twins").asInt() <= stored.mostTexts(),
         "in %s, %s has the hidden siblings %s, but should have %s",
         ring,
         key,

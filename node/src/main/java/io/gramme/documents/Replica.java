@@ -1,5 +1,6 @@
 package io.gramme.documents;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 
 /** {@code GET /internal/replica}: one node's own replica of a key. */
@@ -10,6 +11,7 @@ public sealed interface Replica {
    *
    * @param preference the preference list of the partition
    * @param isHeld whether the replica has a version of the key
+   * @param twins the number of dots that are further copies of a request; absent without any
    * @param digest SHA-256 of the bytes of the siblings, hexadecimal
    */
   record Content(
@@ -18,6 +20,7 @@ public sealed interface Replica {
       boolean isHeld,
       boolean isDeleted,
       List<String> dots,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) int twins,
       String digest)
       implements Replica {}
 

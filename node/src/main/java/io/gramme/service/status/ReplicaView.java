@@ -65,7 +65,13 @@ public record ReplicaView(
     Siblings siblings = read.siblings();
     List<String> dots = siblings.versions().stream().map(each -> each.dot().toString()).toList();
     return new Replica.Content(
-        partition, preference, !siblings.isEmpty(), siblings.isDeleted(), dots, digest(siblings));
+        partition,
+        preference,
+        !siblings.isEmpty(),
+        siblings.isDeleted(),
+        dots,
+        siblings.size() - siblings.distinct().size(),
+        digest(siblings));
   }
 
   private static String digest(Siblings siblings) {
