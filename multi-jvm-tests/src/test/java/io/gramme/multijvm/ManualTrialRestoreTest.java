@@ -38,7 +38,8 @@ record ManualTrialRestoreTest(DocumentationRun run) {
     }
     awaitSuccess("scripts/gramme status --cluster");
     for (String key : List.of("erased", "tried"))
-      assertThat(run.type("scripts/gramme get --r 3 trial/" + key).text()).contains("not found");
+      assertThat(run.type("scripts/gramme get --r 3 trial/" + key).text())
+          .contains("There is nothing");
   }
 
   private void typeAt(int number, String line) {
