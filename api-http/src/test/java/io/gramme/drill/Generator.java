@@ -75,7 +75,10 @@ final class Generator implements Plan {
   private Kind choose(Kind last, Ring ring) {
     List<Kind> possible = kinds.stream().filter(kind -> kind.isPossibleAt(ring)).toList();
     List<Kind> novel = possible.stream().filter(kind -> coverage.isOpen(last, kind)).toList();
-    boolean lacksStarts = kinds.stream().anyMatch(kind -> coverage.isOpen(kind, Kind.START));
+    boolean lacksStarts =
+        kinds.stream()
+            .anyMatch(
+                kind -> coverage.isOpen(kind, Kind.START) || coverage.isOpen(Kind.START, kind));
     if (ring.isWhole() && lacksStarts && oneIn(novel.isEmpty() ? 2 : STEPS_PER_STOP))
       return Kind.STOP;
     if (!novel.isEmpty()) return Dice.one(random, novel);
