@@ -23,7 +23,7 @@ public interface OwnDisk {
   /** Whether the node is a member of the ring or joins it. */
   boolean isParticipant();
 
-  /** Whether this start has acknowledged writes. Other nodes may lack them. */
+  /** Whether this start, or one since a restore, has acknowledged writes that others may lack. */
   boolean hasAcknowledgedWrites();
 
   /** Makes {@link #hasAcknowledgedWrites} outlast this start, if it is true. Does not block. */
