@@ -46,7 +46,7 @@ class UnmarkedMessagesTest {
       QueryCoordinator: CancelPage CreatePage
       QueryProtocol: FindKeys
       RingGossip: Broadcast PeersAnswered PeersChanged RingHostsFound RingStateChanged
-      RingGossip: SeedStatusChanged
+      RingGossip: SeedRingChanged SeedStatusChanged
       RingKeeper: MergeDelta PeersChanged
       RingProtocol: Adopt Clear Commit CreateRing GetPlan GetRingSnapshot MeetMember PublishMark Stage StageNewcomer
       TransferProtocol: CleanUpRecords
