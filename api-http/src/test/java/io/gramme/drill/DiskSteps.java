@@ -77,6 +77,12 @@ final class DiskSteps {
 
   private static void startMemberFrom(Scene scene, Site.Disk disk) {
     Ring ring = scene.ring();
+    Optional<Ring> owner = scene.otherSite().ring.filter(it -> it.history.equals(disk.history()));
+    if (owner.isPresent() && !owner.get().running().contains(disk.id())) {
+      // This start would move the stopped member of the other ring, which is another step.
+      startEmpty(scene, disk.id());
+      return;
+    }
     Host host = emptyHost(scene, disk.id());
     install(scene, disk, host);
     if (disk.history().equals(ring.history)) {
@@ -84,13 +90,16 @@ final class DiskSteps {
       return;
     }
     ring.site.start(Map.of(disk.id(), host));
-    awaitRefusal(ring, disk.id(), host);
+    awaitRefusal(ring, disk.id(), host, owner.isPresent() ? "runs at" : "another ring");
     ring.site.wipe(host);
     start(scene, disk.id(), host, key -> Permitted.ABSENT);
   }
 
-  /** A disk of another history has the address of its member, or asks the seeds. */
-  private static void awaitRefusal(Ring ring, String id, Host host) {
+  /**
+   * A disk of another history has the address of its member, or asks the seeds. If its own ring
+   * still runs, that ring refuses it as a second process of its member.
+   */
+  private static void awaitRefusal(Ring ring, String id, Host host, String reason) {
     String other = ring.running().stream().filter(it -> !it.equals(id)).findFirst().orElseThrow();
     String own = Response.document(ring.address(other), "/internal/self").path("ring_id").asText();
     AtomicReference<String> foreign = new AtomicReference<>();
@@ -106,7 +115,7 @@ final class DiskSteps {
           String seen =
               Response.get(ring.address(other), "/admin/overview").body()
                   + Response.get(host.address(), "/admin/overview").body();
-          Fault.require(seen.contains("another ring"), "no status names the disk of another ring");
+          Fault.require(seen.contains(reason), "no status says \"%s\" of the disk", reason);
         });
   }
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Short sequences of steps, each of which shows a fault in 0.5.0. */
+/** Short sequences of steps, each of which has shown a fault of the product or of the model. */
 @Tag("long")
 class DrillExamplesTest {
 
@@ -28,6 +28,7 @@ class DrillExamplesTest {
         "a restored ring takes a disk of its original | 53 restore-ring/earlier/a/5 old-disk/latest/a/33",
         "only the seeds show another ring | 1 move/all/a/8 new-ring/in-place/a/25 old-disk/latest/a/46",
         "a hint keeps a hidden sibling | 65 stop/one/a/58 write/values/a/60 start/one/a/1",
+        "a member gets the backup of a ring that runs | 1000 restore-into/new/a/82 backup/all/b/7 stop/one/a/52 restore-node/last/a/61",
       })
   void findsNoFaultInSequenceThatHadOne(String fault, String steps, @TempDir Path work) {
     assertThat(DrillTest.faults(work, "--replay", steps)).as(fault).isEmpty();

@@ -49,6 +49,7 @@ record Options(
 
       Each run has a new world, and performs steps of the manual with the real commands. A failed run
       prints its commands and keeps its folder, and the next seed continues the search.
+      The nodes log to target/drill.log.
       Exits with 1 after a fault, or if --cover has not ended.
       """;
 
