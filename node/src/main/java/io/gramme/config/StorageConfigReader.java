@@ -22,7 +22,8 @@ record StorageConfigReader(ConfigReader reader) {
         new StorageSettings.Batching(
             (int) reader.duration("storage.flush-every", 1, LONGEST_FLUSH).toMillis(),
             reader.positive("storage.flush-every-objects"),
-            defaults.batching().batchBytes()),
+            defaults.batching().batchBytes(),
+            reader.duration("storage.sync-every", 0, LONGEST_FLUSH)),
         new StorageSettings.Queue(
             reader.positive("storage.queue-objects"), queueBytes(defaults.queue().bytes())),
         new StorageSettings.Safeguards(

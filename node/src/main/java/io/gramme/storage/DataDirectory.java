@@ -5,6 +5,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Partitions;
 import io.gramme.core.model.ReapMark;
 import io.gramme.storage.commit.GroupCommit;
+import io.gramme.storage.commit.LogSync;
 import io.gramme.storage.commit.SpaceGuard;
 import io.gramme.storage.commit.SpareRoom;
 import io.gramme.storage.commit.WriteWatch;
@@ -12,6 +13,7 @@ import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineKind;
+import io.gramme.storage.engine.FolderInspection;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.DurableFolder;
@@ -83,6 +85,7 @@ public final class DataDirectory implements AutoCloseable {
   private final FailureMarkingEngine engine;
   private final SpaceGuard space;
   private final GroupCommit writer;
+  private final LogSync logSync;
   private final boolean damageSetAside;
   private final ConcurrentMap<Integer, Store> stores = new ConcurrentHashMap<>();
   private final HintStore hints;
@@ -143,6 +146,9 @@ public final class DataDirectory implements AutoCloseable {
         new WriteWatch(
             writer, space, engine::lastFailure, () -> Files.isWritable(root), WriteWatch.MAX_WAIT);
     this.compactions = new Compactions(engine, writer, space, state, sweep);
+    DurableFolder files = new DurableFolder(databaseFolder());
+    this.logSync = new LogSync(writer, () -> files.syncFiles(FolderInspection.LOGS));
+    if (kind.isLasting()) logSync.start(settings.batching().syncEvery());
   }
 
   private void onSetAside(String what, Loss loss) throws IOException {
@@ -446,6 +452,10 @@ public final class DataDirectory implements AutoCloseable {
     return writes;
   }
 
+  LogSync logSync() {
+    return logSync;
+  }
+
   /** The writer of all stores in this directory. */
   public GroupCommit writer() {
     return writer;
@@ -458,11 +468,12 @@ public final class DataDirectory implements AutoCloseable {
   @Override
   public void close() {
     if (!closing.compareAndSet(false, true)) return;
+    logSync.close();
     writer.close();
     if (!writer.hasEnded()) return;
     try {
       engine.close();
-      if (writer.hasStoredEverything()) markClean();
+      if (writer.hasStoredEverything() && !logSync.hasFailed()) markClean();
     } catch (StoreDamagedException e) {
       state.reportDamage(e);
     } catch (IOException | StorageFailedException e) {

@@ -4,6 +4,7 @@ import static io.gramme.storage.Cart.CART;
 import static io.gramme.storage.Cart.holding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.model.Durability;
@@ -14,6 +15,7 @@ import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
 import io.gramme.storage.engine.EngineKind;
+import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StorageClosedException;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.engine.StoreDamagedException;
@@ -57,6 +59,20 @@ class DataDirectoryTest {
     NodeId generated = reopened(SETTINGS).nodeId();
     assertThat(generated.value()).hasSize(32);
     assertThat(reopened(SETTINGS).nodeId()).isEqualTo(generated);
+  }
+
+  @Test
+  void isNotCleanAfterFailedSyncOfItsLog() throws IOException {
+    DataDirectory directory = reopened(SETTINGS);
+    Files.move(data.resolve("db"), data.resolve("away"));
+    Answer answer = new Answer();
+    directory
+        .writer()
+        .submit(List.of(new EntryChange.Put(new byte[8], new byte[8])), Durability.OS, answer);
+    assertThat(answer.await()).isEqualTo(Answer.STORED);
+    await().until(directory.logSync()::hasFailed);
+    Files.move(data.resolve("away"), data.resolve("db"));
+    assertThat(reopened(SETTINGS).past()).isEqualTo(Database.Past.CRASHED);
   }
 
   @Test

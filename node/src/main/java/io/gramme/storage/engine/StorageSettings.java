@@ -1,5 +1,7 @@
 package io.gramme.storage.engine;
 
+import java.time.Duration;
+
 /**
  * The settings and limits of a node's storage. At each limit, callers receive an error.
  *
@@ -66,8 +68,10 @@ public record StorageSettings(
    * @param flushEveryObjects the maximum number of buffered writes that are only in memory, and of
    *     writes in a batch
    * @param batchBytes the maximum size of a batch, unless a single write is larger
+   * @param syncEvery the pause between two syncs of a log with unsynced writes; zero for no syncs
    */
-  public record Batching(int flushEveryMillis, int flushEveryObjects, int batchBytes) {
+  public record Batching(
+      int flushEveryMillis, int flushEveryObjects, int batchBytes, Duration syncEvery) {
 
     public Batching {
       positive("flushEveryMillis", flushEveryMillis);
@@ -113,7 +117,7 @@ public record StorageSettings(
       new StorageSettings(
           EngineChoice.AUTO,
           new Memory(64L * MEBIBYTE, 64 * MEBIBYTE, 512, 2, 16L * MEBIBYTE),
-          new Batching(10, 1_000, 4 * MEBIBYTE),
+          new Batching(10, 1_000, 4 * MEBIBYTE, Duration.ofSeconds(1)),
           new Queue(10_000, 64L * MEBIBYTE),
           new Safeguards(256L * MEBIBYTE, 100, 30_000));
 
@@ -131,7 +135,8 @@ public record StorageSettings(
 
   /** A copy with other limits for buffered writes. */
   public StorageSettings withFlush(int everyMillis, int everyObjects) {
-    Batching other = new Batching(everyMillis, everyObjects, batching.batchBytes());
+    Batching other =
+        new Batching(everyMillis, everyObjects, batching.batchBytes(), batching.syncEvery());
     return new StorageSettings(engine, memory, other, queue, safeguards);
   }
 

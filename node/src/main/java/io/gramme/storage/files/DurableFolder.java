@@ -55,8 +55,8 @@ public record DurableFolder(Path path) {
     Pattern names = Pattern.compile(namePattern);
     try (Stream<Path> entries = Files.list(path)) {
       return entries
-          .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
           .filter(file -> names.matcher(file.getFileName().toString()).matches())
+          .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
           .sorted(BY_NUMBER)
           .toList();
     }
