@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node starts from a snapshot of its last run, which lacks a vote. */
-@Tag("cluster")
+@Tag("long")
 class DiskSnapshotTest {
 
   private static final String KEY = "/types/locks/buckets/b/keys/k";

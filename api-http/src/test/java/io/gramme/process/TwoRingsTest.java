@@ -16,12 +16,14 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two rings have equal names and addresses, and one node of each runs. */
-@Tag("cluster")
+/**
+ * Two rings from version 0.4.0 have equal names and addresses, and one node of each runs. The drill
+ * has the same case with rings that this version creates.
+ */
+@Tag("long")
 class TwoRingsTest {
 
   @TempDir private Path folder;
@@ -33,11 +35,10 @@ class TwoRingsTest {
     nodes.stopAll();
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void rejectsNodeOfOtherRingButAcceptsWipedMember(boolean isReleased) throws Exception {
-    createRing("red", isReleased);
-    createRing("blue", isReleased);
+  @Test
+  void rejectsNodeOfOtherRingButAcceptsWipedMember() throws Exception {
+    createRing("red");
+    createRing("blue");
     WholeNode red = nodes.start(folder.resolve("red"), "ann");
     WholeNode blue = nodes.start(folder.resolve("blue"), "bob");
     nodes.awaitReady();
@@ -68,11 +69,10 @@ class TwoRingsTest {
                     .containsPattern("is unreachable: a node ... of another ring"));
   }
 
-  private void createRing(String name, boolean isReleased) throws Exception {
+  private void createRing(String name) throws Exception {
     WholeNode ann = nodes.start(folder.resolve(name), "ann");
     WholeNode bob = nodes.start(folder.resolve(name), "bob");
-    if (isReleased) sendReleasedRing(ann, bob);
-    else nodes.createRing();
+    sendReleasedRing(ann, bob);
     waiting().until(() -> ann.post("/types/" + name, "{\"props\":{}}").statusCode() < 300);
     waiting().until(() -> bob.get("/types/" + name + "/props").statusCode() == 200);
     waiting().until(() -> ann.put(key(name) + "?w=2", name).statusCode() == 204);

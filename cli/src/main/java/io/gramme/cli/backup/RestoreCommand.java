@@ -219,7 +219,9 @@ public final class RestoreCommand {
                 taken.truncatedTo(ChronoUnit.SECONDS),
                 BackupAge.text(Duration.between(taken, Instant.now()))));
     if (has(WHOLE_CLUSTER))
-      console.line("The node joins only the members that you restore with it, and empty ones.");
+      console.line(
+          "The node no longer joins its original ring. Start all restored members: until then,"
+              + " another restore of the same ring can join them.");
   }
 
   private void warnOfConsistentTypes(boolean isOld) {
