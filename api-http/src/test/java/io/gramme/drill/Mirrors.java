@@ -63,7 +63,11 @@ final class Mirrors {
   private boolean followRemedy(Scene source, Scene target, Outcome refusal) {
     if (refusal.says("mirror end --node")) source.atRing("mirror end").requireDone();
     else if (refusal.says("empty the bucket")) emptyAll(target);
-    else if (refusal.says("empty buckets there, and a new folder")) {
+    else if (refusal.says("a client has written the key at the target")) {
+      // The manual's remedy is a delete at the target.
+      emptyAll(target);
+      return true;
+    } else if (refusal.says("empty buckets there, and a new folder")) {
       emptyAll(target);
       folders++;
     } else {
