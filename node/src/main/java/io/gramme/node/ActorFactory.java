@@ -314,7 +314,7 @@ final class ActorFactory {
     DataDirectory directory = dependencies.directory();
     directory.declaredIndexes().follow(catalog.declarations());
     if (directory.format() >= Feature.CHANGE_FEEDS.format())
-      directory.changeLogs().follow(catalog::hasFeed, node.wallMillis());
+      directory.changeLogs().follow(catalog::hasFeed, node.clock().time());
   }
 
   /** Earlier versions must not read the disk or the messages of this node any more. */

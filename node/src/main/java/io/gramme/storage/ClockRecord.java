@@ -5,6 +5,7 @@ import io.gramme.storage.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -12,7 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The clock offset in a data directory: the time of day minus the time since the machine started,
- * in milliseconds. It is valid until the machine restarts, and only on this machine.
+ * in milliseconds. It is valid until the machine restarts, and only on this machine. The
+ * modification time of the file is the last undisputed time of the node, and outlasts a restart.
  *
  * <p>Not thread-safe.
  */
@@ -81,6 +83,25 @@ public final class ClockRecord implements SteadyClock.Memory {
       file.replace(boot + " " + millis + "\n");
     } catch (IOException e) {
       LOG.warn("Cannot write the clock record of the data directory: {}", e.getMessage());
+    }
+  }
+
+  @Override
+  public OptionalLong passedMillis() {
+    try {
+      return OptionalLong.of(Files.getLastModifiedTime(file.path()).toMillis());
+    } catch (IOException e) {
+      return OptionalLong.empty();
+    }
+  }
+
+  /** Without the file, nothing is remembered. */
+  @Override
+  public void remember(long millis) {
+    try {
+      if (file.exists()) Files.setLastModifiedTime(file.path(), FileTime.fromMillis(millis));
+    } catch (IOException e) {
+      LOG.debug("Cannot set the time of the clock record", e);
     }
   }
 }

@@ -24,6 +24,14 @@ public final class TestViews {
   private static final class NoMemory implements SteadyClock.Memory {
 
     @Override
+    public OptionalLong passedMillis() {
+      return OptionalLong.empty();
+    }
+
+    @Override
+    public void remember(long millis) {}
+
+    @Override
     public OptionalLong offsetMillis() {
       return OptionalLong.empty();
     }

@@ -33,7 +33,7 @@ public enum Fault {
   SKEW_CLOCK,
   /** One clock or all are wrong by two hours for a while. */
   JUMP_CLOCK,
-  /** A machine starts with a wrong clock, while another is down. */
+  /** A machine starts with a wrong clock, alone or while another is down. */
   BOOT_WITH_WRONG_CLOCK,
   /** Nodes restart at new addresses, or at each other's. */
   MOVE,

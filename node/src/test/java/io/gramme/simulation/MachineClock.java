@@ -22,7 +22,17 @@ final class MachineClock implements SteadyClock.Memory, NodeTime {
   private long bootErrorMillis;
   private boolean isNew = true;
   private OptionalLong storedOffset = OptionalLong.empty();
+  private OptionalLong passedMillis = OptionalLong.empty();
+  private int members;
   private SteadyClock steady;
+
+  /**
+   * Whether a process begins as if it had been alone for the jump timeout, which few histories
+   * last.
+   */
+  private boolean startsLonely;
+
+  private long rewoundMillis;
 
   MachineClock(Machine machine) {
     this.machine = machine;
@@ -34,8 +44,17 @@ final class MachineClock implements SteadyClock.Memory, NodeTime {
   void onStart() {
     var sources =
         new SteadyClock.Sources(
-            this::machineMillis, world::now, () -> OptionalLong.of(world.now()), this::peers);
+            () -> machineMillis() - rewoundMillis,
+            this::up,
+            () -> OptionalLong.of(up()),
+            this::peers);
+    rewoundMillis = startsLonely && storedOffset.isEmpty() ? JUMP_TIMEOUT_MILLIS : 0;
     steady = new SteadyClock(sources, this, MAX_DRIFT_MILLIS, JUMP_TIMEOUT_MILLIS);
+    rewoundMillis = 0;
+  }
+
+  private long up() {
+    return world.now() - rewoundMillis;
   }
 
   /** The time that the process uses. */
@@ -52,6 +71,12 @@ final class MachineClock implements SteadyClock.Memory, NodeTime {
   }
 
   @Override
+  public long earliestMillis() {
+    long own = wallMillis();
+    return isDisputed() ? steady.earliestMillis() : own;
+  }
+
+  @Override
   public boolean isDisputed() {
     return steady.isDisputed() && !world.has(PlantedFault.SERVE_WITH_DISPUTED_TIME);
   }
@@ -61,7 +86,8 @@ final class MachineClock implements SteadyClock.Memory, NodeTime {
   }
 
   void onRing(Ring ring) {
-    steady.onMembers(ring.participants().size());
+    members = ring.participants().size();
+    steady.onMembers(members);
   }
 
   void onPeers() {
@@ -69,7 +95,8 @@ final class MachineClock implements SteadyClock.Memory, NodeTime {
   }
 
   /** The machine starts again, so the stored time is void. Its clock is corrected after a while. */
-  void boot(long wrongMillis, long forMillis) {
+  void boot(long wrongMillis, long forMillis, boolean isLonely) {
+    startsLonely = isLonely;
     isNew = false;
     storedOffset = OptionalLong.empty();
     bootErrorMillis = wrongMillis;
@@ -81,10 +108,12 @@ final class MachineClock implements SteadyClock.Memory, NodeTime {
     return bootErrorMillis != 0 || storedOffset.isEmpty();
   }
 
-  /** A comparison changes nothing until some clock has jumped, apart from the stored offset. */
+  /** Until some clock has jumped, a comparison only stores the offset and finds the peers. */
   void check() {
+    if (world.has(PlantedFault.LONELY_MEMBER_TRUSTS_ITS_CLOCK))
+      steady.onMembers(peers().isEmpty() ? 1 : members);
     if (world.hasHappened(Event.STARTS_WITH_WRONG_CLOCK) && isDisputed()) world.disturbances.add();
-    if (storedOffset.isEmpty() || world.hasHappened(Event.CLOCK_JUMPS) || steady.jumpMillis() != 0)
+    if (storedOffset.isEmpty() || world.hasHappened(Event.CLOCK_JUMPS) || steady.isUncertain())
       steady.check().ifPresent(message -> world.note(() -> machine.id + ": " + message));
   }
 
@@ -135,5 +164,17 @@ final class MachineClock implements SteadyClock.Memory, NodeTime {
   @Override
   public void store(long offsetMillis) {
     storedOffset = OptionalLong.of(offsetMillis);
+  }
+
+  @Override
+  public OptionalLong passedMillis() {
+    return passedMillis.isEmpty()
+        ? passedMillis
+        : OptionalLong.of(passedMillis.getAsLong() - rewoundMillis);
+  }
+
+  @Override
+  public void remember(long millis) {
+    passedMillis = OptionalLong.of(millis);
   }
 }

@@ -12,7 +12,9 @@ public final class Nemesis {
   private static final int LONG_SPLIT_MILLIS = 40_000;
   private static final long JUMP_MILLIS = 7_200_000;
 
-  /** The tombstones and tokens of such a clock still become old within a history. */
+  /**
+   * It exceeds every lifetime, and the log entries of such a clock still become old in a history.
+   */
   private static final long BOOT_LEAD_MILLIS = 150_000;
 
   private static final int VERSIONS_WITHOUT_INDEXES_PER_MILLE = 400;
@@ -223,21 +225,27 @@ public final class Nemesis {
     machine.clock.skew();
   }
 
-  /** A machine starts with a wrong clock while another is down. One clock is wrong at a time. */
+  /**
+   * A machine starts with a wrong clock, alone or while another is down. One clock is wrong at a
+   * time.
+   */
   private void bootWithWrongClock(Machine machine) {
     List<Machine> others =
         world.members.participants().stream().filter(it -> it != machine).toList();
     if (others.size() < 2
-        || world.members.inService().stream()
+        || world.members.all().stream()
+            .filter(it -> it.isInService() || it.process().isPresent())
             .anyMatch(it -> it.clock.isBooting() || it.clock.hasJumped())) return;
     long wrongMillis = random.chance(600) ? BOOT_LEAD_MILLIS : -JUMP_MILLIS;
     int forMillis = random.between(2_000, 15_000);
     world.count(Event.CLOCK_JUMPS, 1);
     world.count(Event.STARTS_WITH_WRONG_CLOCK, 1);
     world.note(() -> machine.id + " boots with a clock that is off by " + wrongMillis + " ms");
-    random.any(others).crash(false, random.between(1_000, forMillis + 3_000));
+    boolean isLonely = random.chance(400);
+    if (isLonely) cut(List.of(machine), List.of(), false);
+    else random.any(others).crash(false, random.between(1_000, forMillis + 3_000));
     machine.crash(true, random.below(500));
-    machine.clock.boot(wrongMillis, forMillis);
+    machine.clock.boot(wrongMillis, forMillis, isLonely);
   }
 
   private void jumpClocks(Machine machine) {

@@ -36,6 +36,8 @@ public enum PlantedFault {
   FOLLOW_MACHINE_CLOCK,
   /** A node serves all requests although no peer confirms its time. */
   SERVE_WITH_DISPUTED_TIME,
+  /** A member that reaches no other one takes its clock for right. */
+  LONELY_MEMBER_TRUSTS_ITS_CLOCK,
   /** A node does not look for missing members at its seeds. */
   ASK_NO_SEEDS,
   /** A node continues with a disk from before a tombstone was reaped. */

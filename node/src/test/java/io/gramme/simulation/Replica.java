@@ -131,7 +131,7 @@ public final class Replica implements DamageReporter {
 
   void onCatalog(BucketCatalog catalog) {
     declared.follow(catalog.declarations());
-    logs.follow(catalog::hasFeed, machine::wallMillis);
+    logs.follow(catalog::hasFeed, machine.clock);
     disk.commitLater();
   }
 

@@ -25,6 +25,17 @@ class ClockRecordTest {
   }
 
   @Test
+  void remembersAPassedTimeWhenTheMachineRestarts() {
+    ClockRecord first = new ClockRecord(directory, BOOT);
+    first.remember(1_000);
+    assertThat(first.passedMillis()).isEmpty();
+    first.store(1);
+    first.remember(1_700_000_000_000L);
+    assertThat(new ClockRecord(directory, new BootId("boot-2")).passedMillis())
+        .hasValue(1_700_000_000_000L);
+  }
+
+  @Test
   void knowsWhetherTheDirectoryWasEmpty() {
     assertThat(new ClockRecord(directory.resolve("none"), BOOT).isNew()).isTrue();
     ClockRecord first = new ClockRecord(directory, BOOT);

@@ -15,7 +15,8 @@ import java.util.function.ToLongFunction;
  *     have been wrong at its start
  * @param isContradicted whether the clocks of most responding nodes show another time
  * @param support what speaks for the node's time
- * @param isOpposed whether most responding nodes use another time, which may be the right one
+ * @param verdict what the nodes that have responded recently say about the node's time
+ * @param earliestOffset offset of the earliest time that may be right, apart from the node's own
  */
 record ClockState(
     long offset,
@@ -24,7 +25,8 @@ record ClockState(
     boolean isProven,
     boolean isContradicted,
     Support support,
-    boolean isOpposed) {
+    Verdict verdict,
+    long earliestOffset) {
 
   /**
    * The largest change that counts as a correction of the machine's clock and is applied at once.
@@ -35,7 +37,7 @@ record ClockState(
    * The constants of the decision.
    *
    * @param maxDrift largest difference between the clocks of two nodes
-   * @param jumpTimeout time after which a jump is accepted if no other node contradicts it
+   * @param jumpTimeout time after which a jump is accepted if most clocks do not contradict it
    */
   record Limits(long maxDrift, long jumpTimeout) {}
 
@@ -49,10 +51,25 @@ record ClockState(
     PEERS
   }
 
+  /** What the other nodes say about the time of a node. */
+  enum Verdict {
+    /** No node has responded recently. */
+    ALONE,
+    ACCEPTED,
+    /** Most responding nodes use another time, which may be the right one. */
+    OPPOSED
+  }
+
   /** The state before the first comparison. */
   static ClockState start(
       long offset, long wallOffset, long up, boolean isProven, Support support) {
-    return new ClockState(offset, wallOffset, up, isProven, false, support, false);
+    return new ClockState(offset, wallOffset, up, isProven, false, support, Verdict.ALONE, offset);
+  }
+
+  /** The state with another earliest time, which holds until a peer responds. */
+  ClockState notBefore(long earliest) {
+    return new ClockState(
+        offset, wallOffset, since, isProven, isContradicted, support, verdict, earliest);
   }
 
   /**
@@ -71,7 +88,14 @@ record ClockState(
   /** The state after a sleep of the machine, during which the uptime did not advance. */
   ClockState slept(long millis) {
     return new ClockState(
-        offset + millis, wallOffset + millis, since, isProven, isContradicted, support, isOpposed);
+        offset + millis,
+        wallOffset + millis,
+        since,
+        isProven,
+        isContradicted,
+        support,
+        verdict,
+        earliestOffset + millis);
   }
 
   /**
@@ -80,15 +104,20 @@ record ClockState(
    * @param wallNow offset of the machine's clock
    * @param up uptime of the process
    * @param peers clocks of the nodes that responded recently
+   * @param isOnlyMember whether the ring has no other member that could confirm a clock
    */
-  ClockState check(long wallNow, long up, List<PeerClock> peers, Limits limits) {
+  ClockState check(
+      long wallNow, long up, List<PeerClock> peers, boolean isOnlyMember, Limits limits) {
     Votes votes = new Votes(peers, limits.maxDrift());
     boolean isAgainst = votes.areAgainst(PeerClock::wallOffsetMillis, wallNow);
     long from = isUnchanged(wallNow) && !isAgainst ? since : up;
-    boolean isBelieved = up - from >= limits.jumpTimeout();
-    // Of two times without any support, the earlier one ends nothing too early.
+    boolean hasLasted = up - from >= limits.jumpTimeout();
+    // The silence of the other members confirms nothing.
+    boolean isBelieved = hasLasted && (isOnlyMember || !peers.isEmpty());
+    // Of two times without any support, the earlier one ends nothing too early, and the one that
+    // has lasted is more probable.
     boolean isCorrected =
-        !isProven && support == Support.NONE && peers.isEmpty() && wallNow < offset;
+        support == Support.NONE && peers.isEmpty() && (hasLasted || !isProven && wallNow < offset);
     long next = isBelieved || isCorrected ? wallNow : followed(wallNow, votes);
     boolean isOwn = support == Support.NONE ? isBelieved : jump(next) != 0;
     return new ClockState(
@@ -98,7 +127,8 @@ record ClockState(
             isProven || isBelieved,
             isAgainst,
             isOwn ? Support.OWN : support,
-            isOpposed)
+            verdict,
+            earliestOffset)
         .judged(peers, limits);
   }
 
@@ -108,16 +138,22 @@ record ClockState(
    * too little time.
    */
   ClockState judged(List<PeerClock> peers, Limits limits) {
-    if (peers.isEmpty()) return with(support, false);
+    if (peers.isEmpty()) return with(support, Verdict.ALONE);
     Votes votes = new Votes(peers, Math.max(MAX_STEP, limits.maxDrift()));
-    if (!votes.areAgainst(PeerClock::steadyOffsetMillis, offset)) return with(Support.PEERS, false);
-    return support == Support.PEERS
-        ? with(support, votes.hasLaterThan(offset))
-        : with(Support.NONE, true);
+    return judged(votes).notBefore(votes.earliest());
   }
 
-  private ClockState with(Support next, boolean isOpposedNow) {
-    return new ClockState(offset, wallOffset, since, isProven, isContradicted, next, isOpposedNow);
+  private ClockState judged(Votes votes) {
+    if (!votes.areAgainst(PeerClock::steadyOffsetMillis, offset))
+      return with(Support.PEERS, Verdict.ACCEPTED);
+    return support == Support.PEERS
+        ? with(support, votes.hasLaterThan(offset) ? Verdict.OPPOSED : Verdict.ACCEPTED)
+        : with(Support.NONE, Verdict.OPPOSED);
+  }
+
+  private ClockState with(Support next, Verdict now) {
+    return new ClockState(
+        offset, wallOffset, since, isProven, isContradicted, next, now, earliestOffset);
   }
 
   /** The time of most nodes. Without a majority, this node's time continues. */
@@ -138,6 +174,10 @@ record ClockState(
 
     private long near(ToLongFunction<PeerClock> offset, long wanted) {
       return peers.stream().filter(it -> isNear(offset.applyAsLong(it), wanted)).count();
+    }
+
+    long earliest() {
+      return peers.stream().mapToLong(PeerClock::steadyOffsetMillis).min().orElseThrow();
     }
 
     boolean hasLaterThan(long offset) {

@@ -4,16 +4,22 @@ import io.gramme.core.model.DataTypeUpdate;
 import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Value;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A hybrid logical clock (Kulkarni et al. 2014). It follows the times of other nodes unless they
  * are too far ahead of the wall clock. It goes back only with a large step of that clock: a time
- * from before the correction would end the data types that it updates.
+ * from before the correction would end the data types that it updates. While the wall clock is
+ * disputed, it advances only to the {@linkplain NodeTime#earliestMillis earliest time}: a replica
+ * corrects a write that is too early, but one from the future wins for hours.
  *
  * <p>Thread-safe.
  */
 public final class HybridClock {
+
+  /** No clock that merely has the wrong time zone differs by this much. */
+  public static final long MAX_ERROR_MILLIS = Duration.ofDays(1).toMillis();
 
   private static final long MILLIS = 1_000;
 
@@ -44,14 +50,30 @@ public final class HybridClock {
 
   /** A time later than all earlier ones that are within the {@link #maxLeadMillis}. */
   public HybridTime now() {
-    return new HybridTime(last.updateAndGet(this::after));
+    return new HybridTime(last.updateAndGet(this::next));
+  }
+
+  /** A time that is later than {@code stored} too. Later times of this node exceed it. */
+  public HybridTime after(HybridTime stored) {
+    follow(stored);
+    return now().atLeastAfter(stored);
+  }
+
+  /** Microseconds since 1970, which no other call returns. Later times of this node exceed them. */
+  public long uniqueMicros() {
+    long packed =
+        last.updateAndGet(it -> HybridTime.ofMicros(new HybridTime(next(it)).micros()).packed());
+    return new HybridTime(packed).micros();
   }
 
   /** It reads the wall clock last, so that a pause of the thread does not look like a step. */
-  private long after(long previous) {
-    long millis = time.getAsLong();
+  private long next(long previous) {
+    long millis = time.earliestMillis();
     long wall = HybridTime.ofMillis(millis).packed();
-    boolean hasStepped = new HybridTime(previous).millis() - millis > maxLeadMillis();
+    long previousMillis = new HybridTime(previous).millis();
+    boolean hasStepped =
+        previousMillis - millis > maxLeadMillis()
+            && !(time.isDisputed() && previousMillis - time.getAsLong() <= MAX_ERROR_MILLIS);
     return hasStepped ? wall : Math.max(previous + 1, wall);
   }
 
@@ -70,7 +92,19 @@ public final class HybridClock {
    * Makes later times follow {@code foreign}. A time that is too far ahead is ignored and counted.
    */
   public void observe(HybridTime foreign) {
-    if (foreign.millis() > time.getAsLong() + maxDriftMillis) {
+    advanceTo(foreign, maxDriftMillis);
+  }
+
+  /**
+   * Makes later times follow one that a write of this node exceeds. A disputed clock may be slow,
+   * so it follows much further. Otherwise the next write of this node would be earlier.
+   */
+  public void follow(HybridTime used) {
+    advanceTo(used, time.isDisputed() ? MAX_ERROR_MILLIS : maxDriftMillis);
+  }
+
+  private void advanceTo(HybridTime foreign, long leadLimitMillis) {
+    if (foreign.millis() > time.getAsLong() + leadLimitMillis) {
       ignored.incrementAndGet();
     } else {
       last.accumulateAndGet(foreign.packed(), Math::max);

@@ -23,6 +23,11 @@ public interface NodeTime extends LongSupplier {
     return clientMillis;
   }
 
+  /** The time for a new version. It is never in the future, also while the time is disputed. */
+  default long earliestMillis() {
+    return getAsLong();
+  }
+
   /** Whether the time is unfit to begin or to end a lifetime. It reads no clock. */
   default boolean isDisputed() {
     return false;

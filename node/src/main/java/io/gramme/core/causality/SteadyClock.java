@@ -1,6 +1,7 @@
 package io.gramme.core.causality;
 
 import io.gramme.core.causality.ClockState.Support;
+import io.gramme.core.causality.ClockState.Verdict;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,9 +13,9 @@ import java.util.function.Supplier;
 /**
  * The time of a node. It determines when values expire, the order of writes, and deadlines. It
  * follows the machine's clock unless that clock jumps. After a jump it continues as before, until
- * the other nodes confirm the jump. If no node contradicts the jump, the timeout suffices. A node
- * whose clock is wrong uses the time of most other nodes. Without such a majority, its time is
- * disputed.
+ * the other nodes confirm the jump. If their clocks do not contradict it, the timeout suffices. A
+ * node whose clock is wrong uses the time of most other nodes. Without such a majority, its time is
+ * disputed. No timeout confirms the clock of a member that is alone, unless it is the only one.
  *
  * <p>Thread-safe.
  */
@@ -24,6 +25,9 @@ public final class SteadyClock implements NodeTime {
   private static final long MAX_READ_MILLIS = 50;
 
   private static final int MAX_READS = 5;
+
+  /** The interval at which the memory receives an undisputed time. */
+  private static final long REMEMBER_EVERY_MILLIS = 10_000;
 
   /**
    * The clocks that this clock reads, all in milliseconds.
@@ -49,6 +53,15 @@ public final class SteadyClock implements NodeTime {
     boolean isNew();
 
     void store(long offsetMillis);
+
+    /**
+     * The last time that was {@linkplain #remember remembered}, also before a restart of the
+     * machine.
+     */
+    OptionalLong passedMillis();
+
+    /** Stores a time that has passed. It may be lost. */
+    void remember(long millis);
   }
 
   /** When a replica may replace the values that have expired. */
@@ -75,10 +88,12 @@ public final class SteadyClock implements NodeTime {
   private volatile boolean isOnlyMember;
   private OptionalLong sleep;
   private long reportedJump;
+  private long rememberAt;
 
   /**
    * @param maxDriftMillis largest difference between the clocks of two nodes
-   * @param jumpTimeoutMillis time after which a jump is accepted if no other node contradicts it
+   * @param jumpTimeoutMillis time after which a jump is accepted if most clocks do not contradict
+   *     it
    */
   public SteadyClock(Sources sources, Memory memory, long maxDriftMillis, long jumpTimeoutMillis) {
     this.sources = sources;
@@ -86,7 +101,9 @@ public final class SteadyClock implements NodeTime {
     this.limits = new ClockState.Limits(maxDriftMillis, jumpTimeoutMillis);
     Reading now = read();
     this.sleep = sleep(now);
-    this.state = new AtomicReference<>(start(now));
+    this.rememberAt = now.up();
+    long passed = memory.passedMillis().orElse(now.wall());
+    this.state = new AtomicReference<>(start(now).notBefore(passed - now.up()));
   }
 
   /** Continues the time of the previous process. */
@@ -144,7 +161,19 @@ public final class SteadyClock implements NodeTime {
   @Override
   public boolean isDisputed() {
     ClockState known = state.get();
-    return !isOnlyMember && (known.isOpposed() || known.support() == Support.NONE);
+    return !isOnlyMember && (known.verdict() == Verdict.OPPOSED || known.support() == Support.NONE);
+  }
+
+  /**
+   * While the time is disputed, this is the earliest time of this node and its peers. A node that
+   * has met none continues from the last undisputed time before its start.
+   */
+  @Override
+  public long earliestMillis() {
+    long own = getAsLong();
+    return isDisputed()
+        ? Math.min(own, sources.up().getAsLong() + state.get().earliestOffset())
+        : own;
   }
 
   /** The only member of a ring has no better time than its own. */
@@ -181,8 +210,10 @@ public final class SteadyClock implements NodeTime {
     return removal() != Removal.USUAL;
   }
 
+  /** An expired value wins each merge, so a member that is alone leaves the removal for later. */
   public Removal removal() {
     ClockState known = state.get();
+    if (!isOnlyMember && known.verdict() == Verdict.ALONE) return Removal.PAUSED;
     long jump = jumpMillis();
     if (jump > 0 || !known.isProven() || known.isContradicted() || isDisputed())
       return Removal.PAUSED;
@@ -203,9 +234,12 @@ public final class SteadyClock implements NodeTime {
         state.updateAndGet(
             known ->
                 (slept > ClockState.MAX_STEP ? known.slept(slept) : known)
-                    .check(now.offset(), now.up(), sources.peers().get(), limits));
+                    .check(now.offset(), now.up(), sources.peers().get(), isOnlyMember, limits));
     // The next process trusts the stored time.
-    if (!isDisputed()) all.ifPresent(asleep -> store(after.offset() - asleep));
+    if (!isDisputed()) {
+      all.ifPresent(asleep -> store(after.offset() - asleep));
+      remember(now.up(), after.offset());
+    }
     return jumpReport(after.jump(now.offset()));
   }
 
@@ -213,6 +247,12 @@ public final class SteadyClock implements NodeTime {
     OptionalLong before = memory.offsetMillis();
     if (before.isEmpty() || Math.abs(before.getAsLong() - offset) > ClockState.MAX_STEP)
       memory.store(offset);
+  }
+
+  private void remember(long up, long offset) {
+    if (up < rememberAt) return;
+    rememberAt = up + REMEMBER_EVERY_MILLIS;
+    memory.remember(up + offset);
   }
 
   private Optional<String> jumpReport(long jump) {

@@ -1,5 +1,6 @@
 package io.gramme.replica.vnode;
 
+import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.causality.Reconciliation;
@@ -38,9 +39,6 @@ record VersionRules(
 
   /** After this time, a write that a replica lacks is not under way any more. */
   private static final long UNDER_WAY_MILLIS = Duration.ofSeconds(15).toMillis();
-
-  /** No clock that merely has the wrong time zone is this far ahead. */
-  private static final long MAX_LEAD_OVER_CLOCK_MILLIS = Duration.ofDays(1).toMillis();
 
   /** A write that follows a stored time exceeds it by microseconds. */
   private static final long MAX_LEAD_OVER_STORED_MILLIS = 1;
@@ -137,7 +135,7 @@ record VersionRules(
   private boolean hasTimeFarAhead() {
     long millis = seen.latestTime().millis();
     if (!identity().isCorrectable()) millis = Math.max(millis, identity().time().millis());
-    return isUnexplained(millis, MAX_LEAD_OVER_CLOCK_MILLIS);
+    return isUnexplained(millis, HybridClock.MAX_ERROR_MILLIS);
   }
 
   /** The time of an update ends the states before it, also those that this replica lacks. */

@@ -1,5 +1,6 @@
 package io.gramme.storage.records;
 
+import io.gramme.core.causality.NodeTime;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
@@ -76,10 +77,10 @@ public final class ChangeLogs {
    * logs needs a call before its first write.
    *
    * @param hasFeed runs for each write; its results must not change
-   * @param wallMillis the clock of the entries
+   * @param time the clock of the entries
    */
-  public void follow(Predicate<Bucket> hasFeed, LongSupplier wallMillis) {
-    current.follow(hasFeed, wallMillis);
+  public void follow(Predicate<Bucket> hasFeed, NodeTime time) {
+    current.follow(hasFeed, time);
   }
 
   /**

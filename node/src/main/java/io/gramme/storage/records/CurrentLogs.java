@@ -1,5 +1,6 @@
 package io.gramme.storage.records;
 
+import io.gramme.core.causality.NodeTime;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.LogPage;
 import io.gramme.core.model.LogPosition;
@@ -9,7 +10,6 @@ import io.gramme.storage.files.StorageFailedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -27,7 +27,7 @@ final class CurrentLogs {
    *
    * @param sinceMillis the time of the first call
    */
-  record Feeds(Predicate<Bucket> hasFeed, LongSupplier wallMillis, long sinceMillis) {}
+  record Feeds(Predicate<Bucket> hasFeed, NodeTime time, long sinceMillis) {}
 
   private static final Feeds UNKNOWN = new Feeds(bucket -> false, () -> 0, 0);
 
@@ -45,11 +45,11 @@ final class CurrentLogs {
     this.damage = damage;
   }
 
-  synchronized void follow(Predicate<Bucket> hasFeed, LongSupplier wallMillis) {
-    long sinceMillis = isFollowing() ? feeds.sinceMillis() : wallMillis.getAsLong();
+  synchronized void follow(Predicate<Bucket> hasFeed, NodeTime time) {
+    long sinceMillis = isFollowing() ? feeds.sinceMillis() : time.getAsLong();
     // A write reads these two fields in the other order.
     mayHaveStaleHeads = true;
-    feeds = new Feeds(hasFeed, wallMillis, sinceMillis);
+    feeds = new Feeds(hasFeed, time, sinceMillis);
     upkeepRequests++;
     for (Bucket bucket : heads.inMemory(hasFeed.negate())) {
       try {
@@ -188,7 +188,7 @@ final class CurrentLogs {
   }
 
   long nowMillis() {
-    return feeds.wallMillis().getAsLong();
+    return feeds.time().getAsLong();
   }
 
   DamageReporter damage() {

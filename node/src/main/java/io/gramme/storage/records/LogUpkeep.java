@@ -179,6 +179,7 @@ public final class LogUpkeep {
       if (head.get().refill() == LogHead.Refill.REQUESTED && continueRefill()) return false;
       long runningMillis = nowMillis - current.feeds().sinceMillis();
       if (runningMillis < Math.min(FIRST_HOUR_MILLIS, retentionMillis)) return true;
+      if (current.feeds().time().isDisputed()) return true;
       try {
         return trim(head.get().trimmed());
       } catch (StoreDamagedException e) {

@@ -32,6 +32,26 @@ class HybridClockTest {
   }
 
   @Test
+  void keepsOrderOfOwnWritesWhileSlowClockIsDisputed() {
+    HybridClock slow = new HybridClock(new DisputedTime(1_000), DRIFT_MILLIS);
+    HybridTime corrected = slow.after(HybridTime.ofMillis(7_200_000));
+    assertThat(slow.now()).isGreaterThan(corrected);
+    slow.after(HybridTime.ofMillis(2 * HybridClock.MAX_ERROR_MILLIS));
+    assertThat(slow.now().millis()).as("after an absurd time").isEqualTo(7_200_000);
+  }
+
+  @Test
+  void returnsEachMicrosecondOnce() {
+    long before = 0;
+    for (int i = 0; i < 2_500; i++) {
+      long micros = clock.uniqueMicros();
+      assertThat(micros).isGreaterThan(before);
+      before = micros;
+    }
+    assertThat(clock.now()).isGreaterThan(HybridTime.ofMicros(before));
+  }
+
+  @Test
   void followsWallClock() {
     clock.now();
     wall.set(2_000);

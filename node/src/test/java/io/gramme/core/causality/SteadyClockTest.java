@@ -28,6 +28,8 @@ class SteadyClockTest {
     private final boolean isNew;
     private OptionalLong offset = OptionalLong.empty();
 
+    private OptionalLong passed = OptionalLong.empty();
+
     private Stored(boolean isNew) {
       this.isNew = isNew;
     }
@@ -45,6 +47,23 @@ class SteadyClockTest {
     @Override
     public void store(long offsetMillis) {
       offset = OptionalLong.of(offsetMillis);
+    }
+
+    @Override
+    public OptionalLong passedMillis() {
+      return passed;
+    }
+
+    @Override
+    public void remember(long millis) {
+      passed = OptionalLong.of(millis);
+    }
+
+    /** The content after a restart of the machine. */
+    private Stored rebooted() {
+      Stored next = new Stored(false);
+      next.passed = passed;
+      return next;
     }
   }
 
@@ -271,16 +290,63 @@ class SteadyClockTest {
   }
 
   @Test
-  void confirmsStartByFirstPeerOrByTimeout() {
+  void confirmsStartOnlyByPeer() {
     Node ann = new Node(0, new Stored(false));
     assertThat(ann.clock.isDisputed()).as("as the only member").isFalse();
     ann.clock.onMembers(3);
+    pass(2 * TIMEOUT);
     assertThat(ann.clock.isDisputed()).isTrue();
-    pass(TIMEOUT);
-    assertThat(ann.clock.isDisputed()).isFalse();
+    assertThat(ann.clock.removal()).isEqualTo(Removal.PAUSED);
+    assertThat(ann.stored.offset).as("the time for the next process").isEmpty();
     Node bob = new Node(0, new Stored(false));
     bob.clock.onPeersChanged();
     assertThat(bob.clock.isDisputed()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {2 * HOUR, -2 * HOUR, 0})
+  void keepsTimeAndRemovesNothingWhileMemberIsAlone(long jump) {
+    Node ann = new Node(0);
+    Node bob = new Node(0);
+    pass(MINUTE);
+    nodes.remove(bob);
+    ann.wrongMillis = jump;
+    pass(2 * TIMEOUT);
+    assertThat(ann.error()).isZero();
+    assertThat(ann.clock.isDisputed()).isFalse();
+    assertThat(ann.clock.removal()).isEqualTo(Removal.PAUSED);
+    ann.wrongMillis = 0;
+    nodes.add(bob);
+    pass(SECOND);
+    assertRight();
+  }
+
+  @Test
+  void followsCorrectionOfLonelyStartAfterTimeoutButStaysDisputed() {
+    Node ann = new Node(-2 * HOUR, new Stored(false));
+    ann.clock.onMembers(3);
+    ann.wrongMillis = 0;
+    pass(TIMEOUT + SECOND);
+    assertThat(ann.error()).isZero();
+    assertThat(ann.clock.isDisputed()).isTrue();
+  }
+
+  @Test
+  void givesVersionsNoFutureTimeAfterFastStart() {
+    Node ann = new Node(0);
+    Node bob = new Node(0);
+    pass(SECOND);
+    long stoppedMillis = trueMillis;
+    nodes.clear();
+    pass(MINUTE);
+    Node again = new Node(2 * HOUR, bob.stored.rebooted());
+    again.clock.onMembers(3);
+    pass(HOUR);
+    assertThat(again.clock.earliestMillis()).as("alone").isEqualTo(stoppedMillis + HOUR);
+    nodes.add(ann);
+    pass(SECOND);
+    assertThat(nodes).allMatch(it -> it.clock.isDisputed());
+    assertThat(nodes).allMatch(it -> it.clock.earliestMillis() == trueMillis);
   }
 
   @Test

@@ -8,7 +8,6 @@ import io.gramme.core.model.Key;
 import io.gramme.core.ring.Ring;
 import io.gramme.repair.enrolment.EnrolmentRound;
 import io.gramme.simulation.Clients;
-import io.gramme.simulation.Fault;
 import io.gramme.simulation.Machine;
 import io.gramme.simulation.RandomSource;
 import io.gramme.simulation.World;
@@ -74,9 +73,7 @@ public final class ConsistentClients implements Clients {
     this.requestEveryMillis = requestEveryMillis;
     RandomSource random = world.random;
     keys = random.chance(200) ? 2 : 1;
-    // The promise of a lease holds within the difference of the clocks.
-    boolean hasLeases = !world.scenario.faults.contains(Fault.JUMP_CLOCK);
-    leasesPerMille = theme == Theme.LEASES ? 800 : hasLeases ? random.any(List.of(0, 200)) : 0;
+    leasesPerMille = theme == Theme.LEASES ? 800 : random.any(List.of(0, 200));
     for (int i = 0; i < NAMES.size(); i++) {
       Key key = new Key(BUCKET, Blob.utf8("c" + i % keys));
       if (i < keys) histories.add(new ArrayList<>());

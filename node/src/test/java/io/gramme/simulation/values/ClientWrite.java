@@ -4,7 +4,6 @@ import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.ring.Ring;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOutcome;
-import io.gramme.simulation.Event;
 import io.gramme.simulation.KeyValue;
 import io.gramme.simulation.Machine;
 import io.gramme.simulation.NodeProcess;
@@ -93,7 +92,7 @@ final class ClientWrite {
   private void receive(NodeProcess process, Attempt attempt) {
     Machine machine = process.machine;
     Content sent = attempt.content();
-    if (clock.isEmpty()) record(sent, process, machine.wallMillis());
+    if (clock.isEmpty()) record(sent, process, process.node.clock().time().earliestMillis());
     new KeyValue(process)
         .put(
             item.key(),
@@ -180,11 +179,11 @@ final class ClientWrite {
   private void answered(Content sent, Object origin) {
     ClientRequest request = requests.of(sent.payload());
     client.note(item, "ends", request);
-    // An origin follows no time of a wrong clock, so only the clocks order its requests then.
-    boolean keepsOrder = !cluster.world.hasHappened(Event.STARTS_WITH_WRONG_CLOCK);
-    requests.ended(
-        request,
-        keepsOrder ? origin : new Object(),
-        cluster.world.disturbances.latestClockMillis());
+    // No version is further in the future, so a clock that is ahead excuses nothing.
+    long latestMillis =
+        Math.min(
+            cluster.world.disturbances.latestClockMillis(),
+            cluster.world.trueMillis() + Oracle.MAX_WRONG_MILLIS);
+    requests.ended(request, origin, latestMillis);
   }
 }

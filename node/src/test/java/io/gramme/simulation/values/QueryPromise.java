@@ -5,7 +5,6 @@ import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Value;
-import io.gramme.simulation.Fault;
 import io.gramme.simulation.Machine;
 import io.gramme.simulation.ViolationException;
 import java.util.List;
@@ -91,11 +90,9 @@ final class QueryPromise {
 
   /** The writes with a term, without those that were reaped or had expired before the query. */
   private Events possible(Before before, Question question, int term) {
-    boolean areClocksRight = !cluster.world.scenario.faults.contains(Fault.JUMP_CLOCK);
     Events all = Events.NONE;
     for (int number = 0; number < history.writes(); number++) {
-      boolean hasExpired =
-          areClocksRight && expiresBy(number, before.trueMillis() - Oracle.MAX_WRONG_MILLIS);
+      boolean hasExpired = expiresBy(number, before.trueMillis() - Oracle.MAX_WRONG_MILLIS);
       if (!hasExpired && termsOf(number, question).contains(term)) all = all.and(number);
     }
     return all.without(before.reaped());

@@ -140,6 +140,9 @@ final class Recorder implements Observer {
         request,
         "at",
         version.time().millis());
+    long leadMillis = version.time().millis() - world.trueMillis();
+    if (leadMillis > Oracle.MAX_WRONG_MILLIS)
+      throw history.broken("a version is " + leadMillis / 1_000 + " s in the future");
     world.count(ValueEvent.VERSIONS, 1);
     if (history.requests().isApplied(request)) world.count(ValueEvent.REPEATED_VERSIONS, 1);
     if (item.type().isPresent())

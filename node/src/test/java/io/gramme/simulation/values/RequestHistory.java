@@ -10,7 +10,6 @@ import io.gramme.core.model.Value;
 import io.gramme.simulation.ViolationException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +37,6 @@ final class RequestHistory {
 
   private final Map<Object, ClientRequest> requests = new IdentityHashMap<>();
   private final List<End> ends = new ArrayList<>();
-
-  /** The origin's clock at the beginning of each request, by its number. */
-  private final Map<Integer, Long> beginMillis = new HashMap<>();
 
   /** The copies by the numbers of their versions. */
   private final List<Copy> copies = new ArrayList<>();
@@ -74,7 +70,6 @@ final class RequestHistory {
             earlier,
             content.update());
     requests.put(nameOf(content.payload()), request);
-    beginMillis.put(request.number(), clockMillis);
     return request;
   }
 
@@ -145,10 +140,6 @@ final class RequestHistory {
 
   /** A copy that lives longer would bring an expired value back. */
   private void checkExpiry(Copy one, Copy other) {
-    // After a version of a wrong clock, the time is so far ahead that a lifetime counts from
-    // arrival.
-    long leadMillis = one.version().time().millis() - beginMillis.get(one.request().number());
-    if (leadMillis > Oracle.MAX_WRONG_MILLIS) return;
     if (!one.version().expiresMillis().equals(other.version().expiresMillis()))
       throw broken("the value of " + one.request() + " expires at two times");
   }

@@ -2,6 +2,7 @@ package io.gramme.storage.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.core.causality.DisputedTime;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.LogPage;
 import io.gramme.core.model.LogPosition;
@@ -38,6 +39,15 @@ class LogUpkeepTest extends LogFixture {
     assertThat(page.trimmed()).isGreaterThan(slow.position()).isEqualTo(current.position());
     assertThat(current.keys(logs)).containsExactly("young");
     assertThat(logs.entriesTrimmed()).isEqualTo(1);
+  }
+
+  @Test
+  void trimsNothingWhileTheTimeIsDisputed() {
+    start(EngineChoice.MEMORY);
+    write("young");
+    logs.follow(SHOP::equals, new DisputedTime(millis.get() + 2 * RETENTION.toMillis()));
+    keepUp();
+    assertThat(logs.entriesTrimmed()).isZero();
   }
 
   @Test

@@ -216,7 +216,7 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
 
   @Override
   public void changeIdentity(WriteIdentity identity) {
-    identities.clock().observe(identity.time());
+    identities.clock().follow(identity.time());
     plan = plan.with(identity);
   }
 

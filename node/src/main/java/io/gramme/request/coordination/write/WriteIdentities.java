@@ -61,16 +61,13 @@ public record WriteIdentities(
       clock.observe(given.time());
       return plan.identified(given, expiring(plan.payload(), given));
     }
-    HybridTime read = plan.seen().latestTime();
-    clock.observe(read);
-    var identity = WriteIdentity.first(clock.now().atLeastAfter(read), random.getAsLong());
+    var identity = WriteIdentity.first(after(plan.seen().latestTime()), random.getAsLong());
     return plan.identified(identity, expiring(plan.payload(), WriteIdentity.NONE));
   }
 
   /** A time for a write that must be later than a stored version. */
   public HybridTime after(HybridTime stored) {
-    clock.observe(stored);
-    return clock.now().atLeastAfter(stored);
+    return clock.after(stored);
   }
 
   /** A lifetime counts from the first attempt, so that all copies expire together. */
