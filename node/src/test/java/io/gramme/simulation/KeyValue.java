@@ -92,7 +92,7 @@ public record KeyValue(NodeProcess process) {
   public Optional<RenewalPlan> planRenewal(
       Key key, Siblings read, WriteOptions options, long untilMillis) {
     if (!process.machine.isParticipant()) return Optional.empty();
-    var time = new ChangeTime(process.machine.wallMillis(), process.node.clock().time());
+    var time = new ChangeTime(process.machine.wallMillis(), process.node.clock());
     return RenewalPlan.of(planner(key), key, read, options, time, untilMillis);
   }
 

@@ -85,7 +85,7 @@ public record Batch(
         found.isPresent()
                 && found.get().expiry() instanceof Expiry.At end
                 && end.hasPassed(now.nowMillis())
-            ? new ChangeTime(end.millis() - 1, now.clock(), now.micros())
+            ? new ChangeTime(end.millis() - 1, now.order())
             : now;
     boolean hasSortedSets = kind == Feature.SORTED_SETS;
     Optional<Value> value = found.map(it -> Hold.at(it, now));
@@ -96,13 +96,7 @@ public record Batch(
     for (Task task : tasks) {
       if (hasSortedSets && Hold.delays(task, value)) break;
       var context =
-          new KeyContext(
-              key,
-              time.plusMicros(results.size()),
-              task.permissions(),
-              lifetime,
-              maxValueBytes,
-              hasSortedSets);
+          new KeyContext(key, time, task.permissions(), lifetime, maxValueBytes, hasSortedSets);
       Run run = run(task, value, context);
       workBytes += run.workBytes();
       replyBytes += run.replyBytes();

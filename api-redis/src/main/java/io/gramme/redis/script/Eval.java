@@ -3,7 +3,6 @@ package io.gramme.redis.script;
 import io.gramme.cluster.access.Permission;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Value;
-import io.gramme.core.patch.ChangeTime;
 import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.command.CommandException;
 import io.gramme.redis.command.Decimal;
@@ -19,6 +18,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** An {@code EVAL} or {@code EVALSHA}: the name, a text or a digest, 1, the key, and arguments. */
@@ -102,6 +102,9 @@ public record Eval(Command command) {
     private final Set<RefusedCommand> refused = new LinkedHashSet<>();
     private Optional<Value> value;
 
+    /** The time of this run, once the script has asked for it. */
+    private OptionalLong micros = OptionalLong.empty();
+
     KeyCalls(Optional<Value> value, KeyContext context) {
       this.value = value;
       this.context = context;
@@ -116,8 +119,8 @@ public record Eval(Command command) {
 
     private Reply time() {
       if (!context.hasSortedSets()) return Refusals.untilUpgrade().reply();
-      return Reply.time(
-          context.time().nowMillis() * ChangeTime.MICROS_PER_MILLI + context.time().micros());
+      if (micros.isEmpty()) micros = OptionalLong.of(context.time().order().uniqueMicros());
+      return Reply.time(micros.getAsLong());
     }
 
     private Reply onKey(Command called) {

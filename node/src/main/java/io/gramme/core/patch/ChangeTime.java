@@ -1,5 +1,6 @@
 package io.gramme.core.patch;
 
+import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.NodeTime;
 import io.gramme.core.model.Expiry;
 
@@ -7,20 +8,13 @@ import io.gramme.core.model.Expiry;
  * The time of a change.
  *
  * @param nowMillis milliseconds since 1970
- * @param clock gives the ends of new lifetimes, which differ only after a jump of the clock
- * @param micros 0 to 999 beyond the milliseconds. They tell the changes of one round apart, because
- *     a sliding window can use the time as the name of a request
+ * @param order the clock of the node, which tells the changes of one millisecond apart
  */
-public record ChangeTime(long nowMillis, NodeTime clock, int micros) {
-  public static final int MICROS_PER_MILLI = 1_000;
+public record ChangeTime(long nowMillis, HybridClock order) {
 
+  /** A time with an order of its own. */
   public ChangeTime(long nowMillis, NodeTime clock) {
-    this(nowMillis, clock, 0);
-  }
-
-  /** A later time, at most at the end of this millisecond. */
-  public ChangeTime plusMicros(int more) {
-    return new ChangeTime(nowMillis, clock, Math.min(MICROS_PER_MILLI - 1, micros + more));
+    this(nowMillis, new HybridClock(clock, 0));
   }
 
   /** The time of a clock that has not jumped. */
@@ -28,8 +22,13 @@ public record ChangeTime(long nowMillis, NodeTime clock, int micros) {
     return new ChangeTime(nowMillis, () -> nowMillis);
   }
 
+  /** It gives the ends of new lifetimes, which differ only after a jump of the clock. */
+  public NodeTime clock() {
+    return order.time();
+  }
+
   /** The expiry of a value whose lifetime begins now. */
   public Expiry.At after(long lifetimeMillis) {
-    return new Expiry.At(clock.expiryStart(lifetimeMillis) + lifetimeMillis);
+    return new Expiry.At(clock().expiryStart(lifetimeMillis) + lifetimeMillis);
   }
 }

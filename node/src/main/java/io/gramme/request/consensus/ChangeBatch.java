@@ -45,8 +45,9 @@ public record ChangeBatch(
    *
    * @param value the value after the last change
    * @param decisions one for each change, without a revision
+   * @param endTime later than each time that a change has read
    */
-  record Applied(Optional<Value> value, List<Decision> decisions) {
+  record Applied(Optional<Value> value, List<Decision> decisions, HybridTime endTime) {
 
     /** The outcome of the round if this version is chosen. */
     Decision chosenAs(long revision, HybridTime time) {
@@ -65,8 +66,14 @@ public record ChangeBatch(
     changes = List.copyOf(changes);
   }
 
-  /** Applies the changes in order. One that is rejected has no effect on the value. */
-  Applied applyTo(Optional<Value> found) {
+  /**
+   * Applies the changes in order. One that is rejected has no effect on the value.
+   *
+   * @param foundTime the time of the found version. The changes read only later times, because a
+   *     sliding window can use the time as the name of a request
+   */
+  Applied applyTo(Optional<Value> found, HybridTime foundTime) {
+    time.order().observe(foundTime);
     Optional<Value> value = found;
     List<Decision> decisions = new ArrayList<>(changes.size());
     long workBytes = 0;
@@ -75,8 +82,7 @@ public record ChangeBatch(
         decisions.add(new Decision.Refused(TOO_MUCH_WORK));
         continue;
       }
-      int micros = decisions.size() * ChangeTime.MICROS_PER_MILLI / changes.size();
-      Optional<ChangeKind.Result> result = kinds.apply(change, value, time.plusMicros(micros));
+      Optional<ChangeKind.Result> result = kinds.apply(change, value, time);
       workBytes += sizeOf(value) + result.map(it -> it.reply().size()).orElse(0);
       if (result.isEmpty()) {
         decisions.add(new Decision.Refused(FAILED));
@@ -87,7 +93,7 @@ public record ChangeBatch(
         decisions.add(new Decision.Changed(result.get().reply(), 0, HybridTime.ZERO));
       }
     }
-    return new Applied(value, decisions);
+    return new Applied(value, decisions, time.order().now());
   }
 
   private boolean isTooLarge(ChangeKind.Result result, Optional<Value> before) {

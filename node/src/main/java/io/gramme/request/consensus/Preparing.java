@@ -1,6 +1,7 @@
 package io.gramme.request.consensus;
 
 import io.gramme.core.causality.Ballots;
+import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.causality.Writers;
@@ -102,7 +103,7 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
     if (write.payload() instanceof Tombstone && !found.hasValue())
       return keep(found, new Decision.NothingToDelete(), now, mayWait);
     if (!progress.isConfirmed()) return awaitConfirmation(now, mayWait);
-    Version proposal = successorOf(found, write.payload());
+    Version proposal = successorOf(found, write.payload(), attempt.time());
     return replace(proposal, new Decision.Chosen(Siblings.of(proposal)), now);
   }
 
@@ -115,13 +116,15 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
           : again(found, Retry.AT_ONCE, now);
     if (found.hasValue() && found.value().isEmpty())
       return keep(found, new Decision.Refused(new Refusal.WrongDataType()), now, mayWait);
-    ChangeBatch.Applied applied = attempt.batch().applyTo(found.value());
+    ChangeBatch.Applied applied =
+        attempt.batch().applyTo(found.value(), found.siblings().latestTime());
     if (applied.value().equals(found.value())) {
       long revision = found.hasValue() ? revisionOf(found) : Condition.NO_VALUE;
       return keep(found, applied.chosenAs(revision, found.siblings().latestTime()), now, mayWait);
     }
+    Payload payload = applied.value().isPresent() ? applied.value().get() : new Tombstone();
     Version proposal =
-        successorOf(found, applied.value().isPresent() ? applied.value().get() : new Tombstone());
+        successorOf(found, payload, HybridTime.latest(attempt.time(), applied.endTime()));
     long revision = proposal.isTombstone() ? Condition.NO_VALUE : attempt.ballot();
     return replace(proposal, applied.chosenAs(revision, proposal.time()), now);
   }
@@ -134,8 +137,8 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
   }
 
   /** The request's own version, with the ballot as its revision. */
-  private Version successorOf(Finding found, Payload payload) {
-    var time = attempt.time().atLeastAfter(found.siblings().latestTime());
+  private Version successorOf(Finding found, Payload payload, HybridTime earliest) {
+    var time = earliest.atLeastAfter(found.siblings().latestTime());
     return Ballots.withWriters(
         Ballots.proposal(attempt.ballot(), attempt.ballot(), time, payload),
         found.writers().after(attempt.writerId(), attempt.ballot(), time));

@@ -274,7 +274,7 @@ final class RoundRunner implements ConsensusEffect.Shell {
     if (!(plan.operation() instanceof KeyOperation.Change own)) return ChangeBatch.NONE;
     List<KeyOperation.Change> changes = new ArrayList<>(List.of(own));
     for (KeyQueues.Place each : taken) changes.add((KeyOperation.Change) each.operation());
-    var time = new ChangeTime(node.host().wallMillis(), clock.time());
+    var time = new ChangeTime(node.host().wallMillis(), clock);
     return new ChangeBatch(changes, node.host().changeKinds(), time, request.maxValueBytes());
   }
 

@@ -8,6 +8,7 @@ import static io.gramme.request.consensus.RoundFixture.version;
 import static io.gramme.request.consensus.RoundFixture.voted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.model.Blob;
@@ -16,10 +17,13 @@ import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
 import io.gramme.core.patch.ChangeKind;
 import io.gramme.core.patch.ChangeTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The round of a batch of changes, with a kind that another module could register. */
 class ChangeRoundTest {
@@ -35,6 +39,8 @@ class ChangeRoundTest {
     public Result apply(Blob bytes, Optional<Value> value, ChangeTime time) {
       if (bytes.text().equals("fail")) throw new IllegalStateException("planted");
       if (bytes.text().equals("delete")) return new Result(Optional.empty(), Blob.EMPTY);
+      if (bytes.text().equals("time"))
+        return new Result(Optional.of(Value.text("")), Blob.utf8("" + time.order().uniqueMicros()));
       String text = value.map(it -> it.data().text()).orElse("") + bytes.text();
       return new Result(Optional.of(Value.text(text)), Blob.utf8(text));
     }
@@ -103,6 +109,26 @@ class ChangeRoundTest {
   void proposesTombstoneWhenFunctionDeletes() {
     RoundFixture round = batch(true, "a", "delete").attempt(5).vote(FOUND, A, B);
     assertThat(round.proposals()).extracting(Version::payload).containsExactly(new Tombstone());
+  }
+
+  /** Each round has a clock of its own, and all show the same millisecond or an earlier one. */
+  @ParameterizedTest
+  @ValueSource(longs = {0, 900})
+  void givesChangesLaterTimesThanThoseOfEarlierRounds(long lagMillis) {
+    List<Long> times = new ArrayList<>();
+    Vote found = FOUND;
+    for (int ballot = 5; ballot < 8; ballot++) {
+      RoundFixture round = batch(true, "time", "time", "n" + ballot);
+      long millis = RoundFixture.WALL_MILLIS - (ballot - 5) * lagMillis;
+      var clock = new HybridClock(() -> millis, 10_000);
+      round.batch =
+          new ChangeBatch(
+              round.batch.changes(), round.batch.kinds(), new ChangeTime(millis, clock), 9);
+      round.attempt(ballot).vote(found, A, B).vote(ACCEPTED, A, B);
+      replies(round).subList(0, 2).forEach(it -> times.add(Long.parseLong(it)));
+      found = voted(round.proposals().get(0));
+    }
+    assertThat(times).isSorted().doesNotHaveDuplicates();
   }
 
   @Test
