@@ -164,7 +164,6 @@ public final class ExpiringMaps implements Clients {
         () -> world.members.areSettled() && keys.stream().allMatch(this::isHealed));
   }
 
-  /** A version from a clock that has jumped ahead ends only after the history. */
   private boolean isHealed(Key key) {
     Ring ring = world.members.latestRing();
     List<Siblings> distinct =
@@ -174,8 +173,7 @@ public final class ExpiringMaps implements Clients {
             .distinct()
             .toList();
     Siblings stored = distinct.get(0);
-    boolean mustBeReaped =
-        key.equals(keys.get(0)) && stored.latestTime().millis() < world.trueMillis();
+    boolean mustBeReaped = key.equals(keys.get(0));
     return distinct.size() == 1 && (stored.isEmpty() || !mustBeReaped);
   }
 
