@@ -73,7 +73,7 @@ final class MachineClock implements SteadyClock.Memory, NodeTime {
   @Override
   public long earliestMillis() {
     long own = wallMillis();
-    return isDisputed() ? steady.earliestMillis() : own;
+    return world.has(PlantedFault.SERVE_WITH_DISPUTED_TIME) ? own : steady.earliestMillis();
   }
 
   @Override

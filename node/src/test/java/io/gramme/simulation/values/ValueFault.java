@@ -42,11 +42,11 @@ public record ValueFault(String pattern, List<Fault> faults) {
     add(PlantedFault.WIPED_REPLICA_IS_VERIFIED, "a read with R \\+ W > N misses .*", Fault.WIPE);
     add(
         PlantedFault.FOLLOW_MACHINE_CLOCK,
-        "I1: a value is deleted .* before it expires|a version is .* in the future",
+        "I1: a value is deleted .* before it expires",
         Fault.JUMP_CLOCK);
     add(
         PlantedFault.LONELY_MEMBER_TRUSTS_ITS_CLOCK,
-        "I1: a value is deleted .* before it expires|a version is .* in the future",
+        "a version is .* in the future",
         Fault.BOOT_WITH_WRONG_CLOCK);
     add(PlantedFault.ASK_NO_SEEDS, "I4: .*", Fault.MOVE);
     add(PlantedFault.OUTDATED_DISK_COUNTS, "I7: .*", Fault.OLD_DISK);
