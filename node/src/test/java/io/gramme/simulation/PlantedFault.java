@@ -56,7 +56,7 @@ public enum PlantedFault {
   EXPIRED_STATE_BECOMES_TOMBSTONE,
   /** An update merges a map that has expired, unless the scan has emptied it. */
   UPDATE_REVIVES_EXPIRED_STATE,
-  /** A merge drops an expired map although it supersedes a delete. */
+  /** An update of an expiring map drops the deletes beside it. */
   EXPIRY_DROPS_A_DELETE,
   /** A query reads one replica of each partition, as in Riak. */
   QUERY_ASKS_ONE_REPLICA,

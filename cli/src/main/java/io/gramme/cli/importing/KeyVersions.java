@@ -42,10 +42,14 @@ record KeyVersions(ImportWriter writer, long nowMillis) {
     }
     HybridTime latest = HybridTime.latest(now(), past.latestTime());
     Expiry end = content.stateExpiry();
-    if (content.dataType().isPresent() && !end.hasPassed(latest.millis()))
-      versions.add(
-          writer.state(
-              versions.size(), latest, past, content.dataType().get(), editOf(content), end));
+    if (content.dataType().isEmpty() || end.hasPassed(latest.millis()))
+      return new Siblings(versions);
+    // An expired state removes nothing, so the deletes that it replaces need a version that stays.
+    if (end instanceof Expiry.At && !replaced.deletes().isEmpty())
+      versions.add(writer.version(versions.size(), latest, past, new Tombstone()));
+    versions.add(
+        writer.state(
+            versions.size(), latest, past, content.dataType().get(), editOf(content), end));
     return new Siblings(versions);
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gramme.cli.importing.Outcome.Kind;
 import io.gramme.cli.records.Content;
 import io.gramme.cli.session.StoppedException;
+import io.gramme.core.causality.DotSequence;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.ImportWriter;
 import io.gramme.core.causality.LocalRecord;
@@ -253,6 +254,24 @@ class KeyChangeTest {
     renew(90_000);
     record = record.merge(copy.versions());
     assertThat(texts()).containsExactly("a", "b");
+  }
+
+  @Test
+  void keepsADeleteBeyondTheEndOfTheCopiedSet() {
+    update(DataType.SET, new Operation.UpdateSet(blobs("tea"), blobs()));
+    LocalRecord apart = record;
+    put(new Tombstone());
+    Expiry end = new Expiry.At(nowMillis + 9_000);
+    Content milk = new Content.Typed(DataType.SET, ((Content.Typed) set("milk")).value(), end);
+
+    assertThat(copy(milk)).isEqualTo(Kind.COPIED);
+    assertThat(copy(milk)).isEqualTo(Kind.EQUAL);
+
+    nowMillis += 9_000;
+    Siblings expired = record.siblings().asOf(nowMillis);
+    record = new LocalRecord(apart.siblings(), DotSequence.NONE, apart.policy());
+    update(DataType.SET, new Operation.UpdateSet(blobs("pen"), blobs()));
+    assertThat(Content.of(record.siblings().merge(expired))).isEqualTo(set("pen"));
   }
 
   private void renew(long lifetimeMillis) {

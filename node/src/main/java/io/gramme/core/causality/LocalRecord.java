@@ -1,10 +1,10 @@
 package io.gramme.core.causality;
 
-import io.gramme.core.causality.StateExpiry.Transition;
 import io.gramme.core.codec.ByteReader;
 import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.DataType;
+import io.gramme.core.model.DataTypeState;
 import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Payload;
 import java.util.function.Function;
@@ -153,7 +153,7 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
 
   /**
    * Applies an update to the merged state of the {@linkplain #currentAt current} siblings. The new
-   * version supersedes them.
+   * version supersedes them, unless it expires and they are {@linkplain LastingDeletes deletes}.
    *
    * <p>Its past is everything that this record stores, not what the client has read, and it is
    * never pruned: a state that loses what it has seen would restore removed elements.
@@ -181,11 +181,20 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
     State after =
         (mayWait ? Twins.of(applied) : Twins.of(marks)).afterUpdate(update.type(), applied);
     Expiry end = update.expiry().writtenAt(versionTime.millis());
-    Payload payload =
-        new StateExpiry(current).payloadOf(update.type(), new Transition(before, after), end);
-    if (!after.exists()) past = past.join(new StateExpiry(siblings).seenByRemains());
-    Version version = new Version(dot, versionTime, past, payload);
-    return new Updated(with(version, incarnation), version, before, after);
+    LastingDeletes parts = LastingDeletes.of(current, before);
+    Payload payload = new StateExpiry(parts.states()).payloadOf(update.type(), after, end);
+    if (!(payload instanceof DataTypeState state && state.expiry() instanceof Expiry.At)) {
+      if (!after.exists()) past = past.join(new StateExpiry(siblings).seenByRemains());
+      Version version = new Version(dot, versionTime, past, payload);
+      return new Updated(with(version, incarnation), version, before, after);
+    }
+    Version version = new Version(dot, versionTime, parts.pastOf(dot, versionTime, past), payload);
+    Siblings delete =
+        parts
+            .beside(version, update.type(), update.edit().removed(), past)
+            .map(Siblings::of)
+            .orElse(Siblings.NONE);
+    return new Updated(merge(delete).with(version, incarnation), version, before, after);
   }
 
   /** The siblings that an update at some time merges: all but the states of an expired key. */

@@ -115,6 +115,11 @@ public final class RequestMarks {
     return kept.size() == marks.size() ? this : new RequestMarks(kept);
   }
 
+  /** The marks whose dots a vector contains. */
+  RequestMarks within(VersionVector dots) {
+    return new RequestMarks(marks.stream().filter(it -> dots.covers(it.dot())).toList());
+  }
+
   /** Whether a copy of the request has created a dot. */
   public boolean contains(WriteIdentity identity) {
     Request request = Request.of(identity);

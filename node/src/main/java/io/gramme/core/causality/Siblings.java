@@ -222,6 +222,14 @@ public record Siblings(List<Version> versions) {
     return versions.stream().filter(version -> !version.isEmpty());
   }
 
+  /** The versions that are {@linkplain Version#isDelete deletes}. */
+  public Siblings deletes() {
+    for (Version version : versions)
+      if (version.isDelete())
+        return new Siblings(versions.stream().filter(Version::isDelete).toList());
+    return NONE;
+  }
+
   /** The size of all values, without their metadata. */
   public long dataBytes() {
     long bytes = 0;

@@ -22,7 +22,8 @@ import java.util.List;
  * </ol>
  *
  * <p>The merge stays associative, because a version is later than all that it supersedes, and a
- * state that can be dropped supersedes only such states, with no later end.
+ * state that can be dropped supersedes only such states, with no later end, or versions that
+ * {@linkplain LastingDeletes a delete beside it} supersedes too.
  *
  * @param siblings the versions of a key
  */
@@ -83,33 +84,23 @@ record StateExpiry(Siblings siblings) {
   }
 
   /**
-   * The content of a version that supersedes these siblings. A key that exists keeps its end,
-   * unless the update has a later one.
+   * The content of a version that follows these siblings, which are the states of a key that
+   * exists, or none. The key keeps its end, unless the update has a later one.
    *
-   * @param update the state before and after the update
+   * @param after the state after the update
    * @param own end that the lifetime of the update gives
    */
-  Payload payloadOf(DataType type, Transition update, Expiry own) {
-    State after = update.after();
+  Payload payloadOf(DataType type, State after, Expiry own) {
     if (after.root().isEmpty()) return new Tombstone();
     Expiry end = Expiry.NEVER;
-    if (after.exists()) end = update.before().exists() ? later(ofKey(), own) : own;
-    return new DataTypeState(
-        type, after.exists(), Blob.wrap(after.encoded()), end, canOutlast(end));
+    if (after.exists()) end = siblings.isEmpty() ? own : later(ofKey(), own);
+    boolean followsDelete = siblings.versions().stream().anyMatch(StateExpiry::followsDelete);
+    return new DataTypeState(type, after.exists(), Blob.wrap(after.encoded()), end, followsDelete);
   }
-
-  /** The state of a key before and after an update. */
-  record Transition(State before, State after) {}
 
   private static Expiry later(Expiry one, Expiry other) {
     if (!(one instanceof Expiry.At first && other instanceof Expiry.At second)) return Expiry.NEVER;
     return first.millis() >= second.millis() ? first : second;
-  }
-
-  private boolean canOutlast(Expiry end) {
-    return end instanceof Expiry.At at
-        && siblings.versions().stream()
-            .anyMatch(it -> followsDelete(it) || endOf(it) > at.millis());
   }
 
   /**

@@ -59,6 +59,10 @@ record Twins(Map<Dot, Set<Dot>> copies) {
   static boolean existsByRoots(Siblings siblings) {
     State merged = State.EMPTY;
     for (Version version : siblings.versions()) {
+      if (version.isTombstone()) {
+        merged = merged.merge(version.state());
+        continue;
+      }
       if (!(version.payload() instanceof DataTypeState content) || isSketch(content.type()))
         return false;
       Optional<State> root = State.decodeRoot(content.state().bytes(), version.seen());

@@ -95,6 +95,14 @@ public record Version(Dot dot, HybridTime time, VersionVector past, Payload payl
     return payload instanceof DataTypeState state && state.isEmptied();
   }
 
+  /**
+   * Whether the version is a tombstone, or a state with only removes that wait for their writes.
+   */
+  public boolean isDelete() {
+    return isTombstone()
+        || payload instanceof DataTypeState state && !state.exists() && !state.isEmptied();
+  }
+
   /** Whether the version is a tombstone or an emptied state. Of two forms, such a one wins. */
   public boolean isEmpty() {
     return isTombstone() || isEmptiedState();

@@ -84,7 +84,7 @@ public record VersionVector(List<Entry> entries) {
   }
 
   /** The same dots with other marks. */
-  VersionVector withMarks(RequestMarks marks) {
+  public VersionVector withMarks(RequestMarks marks) {
     if (marks.list().isEmpty()) return withoutMarks();
     SortedMap<Long, Entry> byId = new TreeMap<>(Long::compareUnsigned);
     for (RequestMark mark : marks.list()) {
@@ -136,6 +136,16 @@ public record VersionVector(List<Entry> entries) {
   public VersionVector beyond(VersionVector other) {
     if (isEmpty() || other.covers(this)) return EMPTY;
     return new VersionVector(entries.stream().filter(entry -> !other.covers(entry)).toList());
+  }
+
+  /** The dots that {@code other} contains too, without marks. */
+  VersionVector within(VersionVector other) {
+    List<Entry> common = new ArrayList<>(entries.size());
+    for (Entry entry : withoutMarks().entries) {
+      long counter = Math.min(entry.counter(), other.counterOf(entry.writerId()));
+      if (counter > 0) common.add(new Entry(entry.writerId(), counter, entry.time()));
+    }
+    return new VersionVector(common);
   }
 
   /** Whether the vector contains the dot. */

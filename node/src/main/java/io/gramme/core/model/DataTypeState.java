@@ -10,7 +10,8 @@ package io.gramme.core.model;
  *     no end
  * @param followsDelete whether a state with an end supersedes a delete, or another version that
  *     could outlast it. Its version must then stay until it is reaped, or deleted content could
- *     return
+ *     return. Such a state stems from an import or from an earlier release, or follows one that
+ *     does
  */
 public record DataTypeState(
     DataType type, boolean exists, Blob state, Expiry expiry, boolean followsDelete)

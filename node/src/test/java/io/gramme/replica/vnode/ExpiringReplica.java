@@ -1,12 +1,15 @@
 package io.gramme.replica.vnode;
 
+import io.gramme.core.causality.Dot;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Identities;
+import io.gramme.core.causality.ImportWriter;
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.StateEdit;
 import io.gramme.core.causality.VersionVector;
 import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.datatypes.DataValue;
@@ -15,6 +18,7 @@ import io.gramme.core.datatypes.OperationFormat;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.DataTypeUpdate;
+import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Lifetime;
 import io.gramme.replica.vnode.RecordRules.Change;
 import io.gramme.replica.vnode.RecordRules.VersionSource;
@@ -72,6 +76,17 @@ final class ExpiringReplica {
     return at(second, update(new Operation.Delete(), 0));
   }
 
+  /** Stores a state that supersedes the deletes too, as earlier releases write it. */
+  ExpiringReplica replaceAt(int second, String element, int lifetime) {
+    ImportWriter writer = new ImportWriter(writerIds.nextLong(), 1);
+    HybridTime time = time(second).atLeastAfter(siblings().latestTime());
+    StateEdit edit =
+        new Operation.UpdateSet(elements(element), elements()).toEdit(VersionVector.EMPTY);
+    Expiry end = new Lifetime(lifetime).expiry().writtenAt(time.millis());
+    return receive(
+        Siblings.of(writer.state(0, time, writer.past(siblings()), DataType.SET, edit, end)));
+  }
+
   /** The decision about one copy of a request. It stores nothing. */
   Change decide(WriteIdentity identity, int second, VersionVector seen, DataTypeUpdate update) {
     long millis = time(second).millis();
@@ -93,6 +108,11 @@ final class ExpiringReplica {
 
   Siblings siblings() {
     return record.siblings();
+  }
+
+  /** The dot of the last update that this replica has applied. */
+  Dot lastDot() {
+    return new Dot(record.dots().writerId(), record.dots().counter());
   }
 
   /** The elements that a read of a set returns. */

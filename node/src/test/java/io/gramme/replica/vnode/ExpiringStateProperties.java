@@ -55,11 +55,12 @@ class ExpiringStateProperties {
       String element = "e" + random.nextInt(4);
       VersionVector read =
           (random.nextBoolean() ? replica.siblings() : any(stored, random)).context();
-      switch (random.nextInt(8)) {
+      switch (random.nextInt(9)) {
         case 0 -> replica.at(second, read, update(new Operation.Delete(), 0));
         case 1 -> replica.at(second, read, removing(element, lifetime));
         case 2 -> replica.scanAt(second);
         case 3, 4 -> replica.receive(any(stored, random));
+        case 5 -> replica.replaceAt(second, element, lifetime);
         default -> replica.at(second, VersionVector.EMPTY, adding(element, lifetime));
       }
       stored.add(replica.siblings());

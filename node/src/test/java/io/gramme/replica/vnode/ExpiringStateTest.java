@@ -88,6 +88,15 @@ class ExpiringStateTest {
   }
 
   @Test
+  void stateOfAnEarlierReleaseKeepsSupersedingItsDelete() {
+    cat.receive(ann.at(1, adding("deleted", 0)).siblings());
+    ann.deleteAt(2).replaceAt(3, "b", 2).at(4, adding("b", 2)).at(9, adding("c", 9));
+
+    assertThat(cat.receive(ann.siblings()).readAt(9)).containsExactly("c");
+    assertThat(ann.deleteAt(10).siblings().size()).isOne();
+  }
+
+  @Test
   void deleteKeepsTheEndOfWhatItLeaves() {
     VersionVector read = ann.at(1, adding("a", 9)).siblings().context();
     ann.at(2, adding("b", 1)).at(3, read, update(new Operation.Delete(), 0));
@@ -101,12 +110,13 @@ class ExpiringStateTest {
     assertThat(ann.siblings().seen().withoutMarks().size()).isOne();
     for (int second = 200; second < 400; second += 4)
       ann.at(second, adding("a", 2)).deleteAt(second + 1).at(second + 2, adding("b", 1));
-    assertThat(ann.siblings().size()).isOne();
+
+    assertThat(ann.siblings().size()).as("a delete and a state").isEqualTo(2);
   }
 
   @Test
   void removesDoNotWaitForWritesOfAnEmptiedState() {
-    ann.at(1, adding("a", 0)).deleteAt(2).at(3, adding("b", 1));
+    ann.at(1, adding("a", 0)).deleteAt(2).replaceAt(3, "b", 1);
     ann.at(9, VersionVector.EMPTY, adding("c", 9)).at(10, removing("c", 9));
     assertThat(ann.siblings().size()).isEqualTo(2);
     assertThat(ann.siblings().state().pendingRemoves()).isZero();

@@ -7,8 +7,10 @@ public enum ExpiryEvent {
   UPDATES_AFTER_EXPIRY,
   /** Checks in which a field had outlived its own update. */
   PROLONGED_FIELDS,
-  /** Changes after which a replica has an emptied state beside one that lives. */
-  EMPTIED_BESIDE_LIVE,
+  /**
+   * Changes after which a replica has a tombstone or an emptied state beside a state that lives.
+   */
+  EMPTY_BESIDE_LIVE,
   DELETES_OF_EXPIRING_MAPS,
   READS_OF_EXPIRED_MAPS,
   REAPED_EXPIRED_MAPS

@@ -17,11 +17,11 @@ import io.gramme.simulation.Observer;
 import io.gramme.simulation.PlantedFault;
 import io.gramme.simulation.Replica;
 import io.gramme.simulation.World;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Plants the faults of expiring maps: it changes the stored versions around the real vnode. */
 record FaultyExpiry(World world, Set<Key> keys) implements Observer {
@@ -36,10 +36,7 @@ record FaultyExpiry(World world, Set<Key> keys) implements Observer {
     if (command instanceof Expire && world.has(PlantedFault.EXPIRED_STATE_BECOMES_TOMBSTONE))
       change(at, command, state -> state.isEmptied() ? new Tombstone() : state);
     if (command instanceof CreateVersion && world.has(PlantedFault.EXPIRY_DROPS_A_DELETE))
-      change(
-          at,
-          command,
-          it -> new DataTypeState(it.type(), it.exists(), it.state(), it.expiry(), false));
+      replace(at, command, FaultyExpiry::withoutDeletes);
   }
 
   private static Payload revived(DataTypeState state, long nowMillis) {
@@ -48,17 +45,27 @@ record FaultyExpiry(World world, Set<Key> keys) implements Observer {
     return new DataTypeState(state.type(), true, state.state(), later, state.followsDelete());
   }
 
+  private static List<Version> withoutDeletes(Siblings stored) {
+    return stored.hasExpiringState()
+        ? stored.versions().stream().filter(it -> !it.isDelete()).toList()
+        : stored.versions();
+  }
+
   private void change(NodeProcess at, Command command, Function<DataTypeState, Payload> fault) {
+    UnaryOperator<Version> changed =
+        it ->
+            it.payload() instanceof DataTypeState state
+                ? new Version(it.dot(), it.time(), it.past(), fault.apply(state))
+                : it;
+    replace(at, command, stored -> stored.versions().stream().map(changed).toList());
+  }
+
+  private void replace(NodeProcess at, Command command, Function<Siblings, List<Version>> fault) {
     for (Key key : keys) {
       if (at.machine.ring().partitionOf(key) != command.partition()) continue;
       LocalRecord before = at.machine.record(key);
-      List<Version> versions = new ArrayList<>();
-      for (Version it : before.siblings().versions())
-        versions.add(
-            it.payload() instanceof DataTypeState state
-                ? new Version(it.dot(), it.time(), it.past(), fault.apply(state))
-                : it);
-      LocalRecord after = before.withSiblings(new Siblings(versions));
+
+      LocalRecord after = before.withSiblings(new Siblings(fault.apply(before.siblings())));
       if (!after.equals(before) && !at.machine.isDamaged())
         at.replica
             .store(command.partition())

@@ -40,16 +40,19 @@ final class MapHistory {
   private record Update(
       Dot dot, long millis, long endMillis, MapRequest request, Set<Field> held) {}
 
+  /**
+   * One copy of a delete that a replica has applied.
+   *
+   * @param read the context of its request
+   */
+  private record Delete(Dot dot, VersionVector read) {}
+
   private final World world;
   private final Key key;
   private final Map<Blob, MapRequest> requests = new HashMap<>();
   private final List<Update> updates = new ArrayList<>();
 
-  /** The deletes that have left no field. */
-  private final List<Dot> deletes = new ArrayList<>();
-
-  /** What these deletes have superseded. A delete ends the lifetimes of those updates. */
-  private VersionVector deleted = VersionVector.EMPTY;
+  private final List<Delete> deletes = new ArrayList<>();
 
   /** The fields that a remove or a delete may have concerned. */
   private final Set<Field> removed = new HashSet<>();
@@ -75,13 +78,14 @@ final class MapHistory {
    * Records and checks a new version.
    *
    * @param seen the context of its request
+   * @param stored the siblings after the request
    */
-  void created(Version version, DataTypeUpdate payload, VersionVector seen) {
+  void created(Version version, DataTypeUpdate payload, VersionVector seen, Siblings stored) {
     long millis = version.time().millis();
     judgedAt(millis);
     Siblings alone = Siblings.of(version);
     MapRequest request = requests.get(payload.operation());
-    if (request == null) deleted(version, seen);
+    if (request == null) deleted(version, seen, stored);
     else {
       // The lifetime grows while a jump of the origin's clock is unconfirmed.
       long seconds = Math.max(request.lifetime().seconds(), payload.lifetime().seconds());
@@ -94,22 +98,22 @@ final class MapHistory {
     checkNoneSurvives(alone, millis);
   }
 
-  /** A delete also concerns what had expired at its replica. */
-  private void deleted(Version version, VersionVector seen) {
+  /** A delete that leaves fields is a state, which expires, and a second version, which stays. */
+  private void deleted(Version version, VersionVector seen, Siblings stored) {
     world.count(ExpiryEvent.DELETES_OF_EXPIRING_MAPS, 1);
-    if (Siblings.of(version).isDeleted()) {
-      deletes.add(version.dot());
-      deleted = deleted.join(version.past());
-    }
-    for (Update update : updates) {
-      boolean hadExpired =
-          update.endMillis() <= horizonMillis && version.past().covers(update.dot());
-      if (seen.covers(update.dot()) || hadExpired) removed.add(update.request().added());
-    }
+    Version lasting =
+        stored.deletes().versions().stream()
+            .filter(it -> it.time().equals(version.time()))
+            .findAny()
+            .orElse(version);
+    if (version.isDelete() || !seen.isEmpty()) deletes.add(new Delete(lasting.dot(), seen));
+    for (Update update : updates)
+      if (seen.covers(update.dot())) removed.add(update.request().added());
   }
 
   /**
-   * Checks that siblings show what each unexpired update held, and nothing that it has removed.
+   * Checks that siblings show what each unexpired update held, and nothing that it or a delete has
+   * removed.
    *
    * @param known the versions that the siblings must reflect
    */
@@ -120,29 +124,32 @@ final class MapHistory {
       for (Field field : update.held())
         if (!shown.contains(field) && !removed.contains(field))
           throw violation("loses %s, which the unexpired %s held", field, update.dot());
-      if (hasEndedWithLaterMap(update, siblings)) continue;
+
       for (Field field : update.request().removed())
         if (shown.contains(field))
           throw violation("shows %s, which the unexpired %s has removed", field, update.dot());
     }
+    for (Delete delete : deletes)
+      if (known.covers(delete.dot())) checkDeleted(delete, shown, siblings.seen());
   }
 
-  /** The map that follows a delete has its own end, and the earlier removes expire with it. */
-  private boolean hasEndedWithLaterMap(Update update, Siblings siblings) {
-    return deleted.covers(update.dot())
-        && siblings.versions().stream()
-            .filter(it -> it.dot().equals(update.dot()) || it.past().covers(update.dot()))
-            .map(Version::isEmptiedState)
-            .reduce(Boolean::logicalAnd)
-            .orElse(false);
+  /** A field needs a copy of its update that the client of the delete had not read. */
+  private void checkDeleted(Delete delete, Set<Field> shown, VersionVector seen) {
+    Set<Field> unread = new HashSet<>();
+    for (Update update : updates)
+      if (seen.covers(update.dot()) && !delete.read().covers(update.dot()))
+        unread.add(update.request().added());
+    for (Field field : shown)
+      if (!unread.contains(field))
+        throw violation("shows %s, which the delete %s has removed", field, delete.dot());
   }
 
   /** Checks that a replica still supersedes all that its deletes have superseded (I7). */
   void checkDeletes(Siblings siblings, VersionVector known) {
     VersionVector seen = siblings.seen();
-    for (Dot delete : deletes)
-      if (known.covers(delete) && !seen.covers(delete))
-        throw new ViolationException(key, "an expiring map forgets the delete " + delete);
+    for (Delete delete : deletes)
+      if (known.covers(delete.dot()) && !seen.covers(delete.dot()))
+        throw new ViolationException(key, "an expiring map forgets the delete " + delete.dot());
   }
 
   /** Checks that lifetimes cover each moment from the update of a field until this one. */

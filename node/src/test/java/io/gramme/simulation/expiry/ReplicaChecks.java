@@ -72,8 +72,11 @@ record ReplicaChecks(World world, Map<Key, MapHistory> maps) implements Observer
     Dot dot = new Dot(after.dots().writerId(), after.dots().counter());
     for (Version version : after.siblings().versions()) {
       if (!version.dot().equals(dot)) continue;
-      maps.get(key).created(version, (DataTypeUpdate) payload, seen);
-      if (!version.past().covers(before.siblings().seen().withoutMarks()))
+      maps.get(key).created(version, (DataTypeUpdate) payload, seen, after.siblings());
+      if (!version
+          .past()
+          .join(after.siblings().deletes().seen())
+          .covers(before.siblings().seen().withoutMarks()))
         world.count(ExpiryEvent.UPDATES_AFTER_EXPIRY, 1);
     }
     check(at, key, after.siblings(), before.siblings().seen());
@@ -121,8 +124,8 @@ record ReplicaChecks(World world, Map<Key, MapHistory> maps) implements Observer
     MapHistory history = maps.get(key);
     history.checkKept(after, known.join(after.seen()));
     history.checkDeletes(after, known);
-    if (!after.isDeleted() && after.versions().stream().anyMatch(Version::isEmptiedState))
-      world.count(ExpiryEvent.EMPTIED_BESIDE_LIVE, 1);
+    if (!after.isDeleted() && after.versions().stream().anyMatch(Version::isEmpty))
+      world.count(ExpiryEvent.EMPTY_BESIDE_LIVE, 1);
   }
 
   private static String textOf(Siblings siblings) {
