@@ -3,6 +3,7 @@ package io.gramme.core.causality;
 import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Value;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -35,20 +36,63 @@ public final class RenewedVersion {
    */
   public static Optional<Version> of(Version original, long expiryMillis) {
     long oldMillis = original.expiresMillis().orElse(Long.MAX_VALUE);
-    if (expiryMillis <= oldMillis || original.time().equals(HybridTime.LAST))
-      return Optional.empty();
-    long writerId = writerIdOf(original.dot(), oldMillis);
-    Dot dot = new Dot(writerId, expiryMillis);
-    VersionVector past = original.seen().with(new Dot(writerId, expiryMillis - 1), original.time());
-    if (past.covers(dot)) return Optional.empty();
+    if (expiryMillis <= oldMillis) return Optional.empty();
     Value value = ((Value) original.payload()).expiring(new Expiry.At(expiryMillis));
-    return Optional.of(new Version(dot, original.time(), past, value));
+    return derived(original, new Dot(writerIdOf(original.dot(), oldMillis), expiryMillis), value);
+  }
+
+  private static Optional<Version> derived(Version original, Dot dot, Payload payload) {
+    HybridTime time = original.time();
+    VersionVector past = original.seen().join(VersionVector.EMPTY.with(dot, time).before(dot));
+    return past.covers(dot) || time.equals(HybridTime.LAST)
+        ? Optional.empty()
+        : Optional.of(new Version(dot, time, past, payload));
+  }
+
+  /**
+   * The winner among siblings, renewed as far as another copy of its write was. Copies have equal
+   * times but different dots, so the winner need not be the one that a client has renewed. The
+   * order of versions stays, and with it the winner at nodes of earlier releases.
+   */
+  static Version withRenewalsOf(List<Version> siblings, Version winner) {
+    Version longest = winner;
+    for (Version other : siblings)
+      if (other != winner && other.time().equals(winner.time()) && isRenewal(other))
+        longest = renewedAs(other, longest).orElse(longest);
+    return longest;
+  }
+
+  /** An expired copy has no value to compare, but the mark of its request. */
+  private static Optional<Version> renewedAs(Version renewal, Version copy) {
+    long expiryMillis = renewal.dot().counter();
+    if (prolongs(renewal, copy.payload())) return of(copy, expiryMillis);
+    if (!copy.isTombstone()) return Optional.empty();
+    Optional<RequestMark.Request> request = markOf(renewal).map(RequestMark::request);
+    return markOf(copy)
+        .filter(mark -> request.equals(Optional.of(mark.request())))
+        .flatMap(
+            mark ->
+                derived(copy, new Dot(writerIdOf(mark.dot()), expiryMillis), renewal.payload()));
+  }
+
+  private static boolean isRenewal(Version version) {
+    return version.expiresMillis().orElse(0) == version.dot().counter();
+  }
+
+  /** The mark of the write that has created a version, or the original of a renewal. */
+  private static Optional<RequestMark> markOf(Version version) {
+    Dot dot = version.dot();
+    return version.past().marks().list().stream()
+        .filter(it -> it.dot().equals(dot) || writerIdOf(it.dot()) == dot.writerId())
+        .findFirst();
   }
 
   private static long writerIdOf(Dot original, long expiryMillis) {
-    return original.counter() == expiryMillis
-        ? original.writerId()
-        : Ballots.unreserved(original.writerId() - WRITER_IDS + original.counter() % WRITER_IDS);
+    return original.counter() == expiryMillis ? original.writerId() : writerIdOf(original);
+  }
+
+  private static long writerIdOf(Dot written) {
+    return Ballots.unreserved(written.writerId() - WRITER_IDS + written.counter() % WRITER_IDS);
   }
 
   /** The dots of all renewals that a version can get; none unless it has an expiring value. */

@@ -137,12 +137,15 @@ public record Siblings(List<Version> versions) {
     return first;
   }
 
-  /** The sibling with the latest time, for last-write-wins. Equal times are ordered by dot. */
+  /**
+   * The sibling with the latest time, for last-write-wins. Equal times are ordered by dot. It takes
+   * over the {@linkplain RenewedVersion#withRenewalsOf renewals of its copies}.
+   */
   public Siblings newest() {
     if (versions.size() < 2) return this;
     Version newest = versions.get(0);
     for (Version version : versions) if (NEWEST_LAST.compare(version, newest) > 0) newest = version;
-    return of(newest);
+    return of(RenewedVersion.withRenewalsOf(versions, newest));
   }
 
   /**

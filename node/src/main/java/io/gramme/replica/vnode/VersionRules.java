@@ -19,6 +19,7 @@ import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Tombstone;
+import io.gramme.core.model.Value;
 import io.gramme.replica.vnode.RecordRules.Change;
 import io.gramme.replica.vnode.RecordRules.VersionSource;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
@@ -71,8 +72,7 @@ record VersionRules(
     if (!accepts(payload)) return new Change.Refuse(Reason.WRONG_DATA_TYPE);
     if (needsLaterTime()) return laterVersion();
     if (stored.mayHaveLost(identity(), Limits.VALUE, dots, seen)) return tooLate();
-    RequestMarks.Change marks =
-        isMarked ? marking(Limits.VALUE, false) : RequestMarks.Change.DROP_ALL;
+    RequestMarks.Change marks = isMarked ? marking(Limits.VALUE, false) : ownMarkOf(payload);
     var write =
         new LocalRecord.Write(
             superseded(), payload, identity().time(), limits.vectorLimit(), marks);
@@ -100,7 +100,8 @@ record VersionRules(
     Version winner = written.version();
     VersionVector all = winner.past().join(record.siblings().seen()).withoutMarks();
     VersionVector past = all.pruned(limits.vectorLimit());
-    Version version = new Version(winner.dot(), winner.time(), past, winner.payload());
+    VersionVector marked = past.withMarks(winner.past().marks());
+    Version version = new Version(winner.dot(), winner.time(), marked, winner.payload());
     int pruned = written.pruned() + all.size() - past.size();
     return new Change.Store(resolved.withSiblings(Siblings.of(version)), losers, pruned, 0);
   }
@@ -252,6 +253,13 @@ record VersionRules(
   private RequestMarks.Change marking(Limits marks, boolean isRemove) {
     return (inherited, dot) ->
         inherited.retained(marks, agingMillis()).with(identity(), dot, isRemove);
+  }
+
+  /** With last-write-wins, only a renewal needs a mark: it must recognize an expired copy. */
+  private RequestMarks.Change ownMarkOf(Payload payload) {
+    return payload instanceof Value value && value.expiry() instanceof Expiry.At
+        ? (inherited, dot) -> RequestMarks.NONE.with(identity(), dot, false)
+        : RequestMarks.Change.DROP_ALL;
   }
 
   /**

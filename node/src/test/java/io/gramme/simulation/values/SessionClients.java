@@ -39,7 +39,8 @@ import java.util.function.Consumer;
 
 /**
  * Clients that write, renew and delete expiring keys under last-write-wins. Some writes have equal
- * times, and some deletes come at the moment of expiry. {@link SessionHistory} has the checks.
+ * times, some are repeated at other nodes, and some deletes come at the moment of expiry. {@link
+ * SessionHistory} has the checks.
  */
 public final class SessionClients implements Clients {
 
@@ -52,6 +53,9 @@ public final class SessionClients implements Clients {
 
   /** The long ones outlast the history, so that a session which returns is there at its end. */
   private static final List<Integer> LIFETIMES = List.of(3, 5, 3_600, 36_000);
+
+  /** What all copies of a write have in common. */
+  private record Login(Value value, Lifetime lifetime, WriteIdentity identity) {}
 
   private final World world;
   private final RandomSource random;
@@ -91,10 +95,12 @@ public final class SessionClients implements Clients {
     int seconds = random.between(1, 3);
     var time = HybridTime.ofMillis(world.trueMillis());
     boolean hasTie = random.chance(400);
-    for (int i = 0; i < (hasTie ? 3 : 1); i++) {
-      var identity =
-          hasTie ? WriteIdentity.first(time, random.bits()).repeated() : WriteIdentity.NONE;
-      at(i * random.below(400), store -> put(store, session, seconds, identity));
+    boolean hasCopies = !hasTie && random.chance(600);
+    Login first = login(seconds, hasTie || hasCopies ? repeat(time) : WriteIdentity.NONE);
+    at(0, store -> put(store, session, first));
+    for (int i = 1; i < 3 && (hasTie || hasCopies); i++) {
+      Login next = hasTie ? login(seconds, repeat(time)) : first;
+      at(i * random.below(400), store -> put(store, session, next));
     }
     int millis = 1_000 * seconds;
     boolean endsAtExpiry = random.chance(400);
@@ -104,7 +110,7 @@ public final class SessionClients implements Clients {
           endsAtExpiry || random.chance(500) ? last - random.below(30) : random.below(millis),
           store -> renew(store, session));
     if (random.chance(200))
-      at(last - random.below(30), store -> put(store, session, 2, WriteIdentity.NONE));
+      at(last - random.below(30), store -> put(store, session, login(2, WriteIdentity.NONE)));
     if (random.chance(600)) at(last + random.below(20) - 10, store -> logOut(store, session));
   }
 
@@ -114,7 +120,15 @@ public final class SessionClients implements Clients {
         () -> world.members.anyParticipant().deliver(it -> request.accept(new KeyValue(it))));
   }
 
-  private void put(KeyValue store, SessionHistory session, int seconds, WriteIdentity identity) {
+  private WriteIdentity repeat(HybridTime time) {
+    return WriteIdentity.first(time, random.bits()).repeated();
+  }
+
+  private Login login(int seconds, WriteIdentity identity) {
+    return new Login(Value.text("v" + ++puts), new Lifetime(seconds), identity);
+  }
+
+  private void put(KeyValue store, SessionHistory session, Login login) {
     WriteOptions usual = WriteOptions.defaults(TIMEOUT);
     var options =
         new WriteOptions(
@@ -124,13 +138,13 @@ public final class SessionClients implements Clients {
             usual.nodeConfirms(),
             usual.syncOnWrite(),
             TIMEOUT,
-            new Lifetime(seconds),
-            identity,
+            login.lifetime(),
+            login.identity(),
             usual.trace());
     store.put(
         session.key,
         Context.NONE,
-        Value.text("v" + ++puts),
+        login.value(),
         options,
         outcome -> {
           if (outcome instanceof WriteOutcome.Written it) session.acknowledged(it.siblings());
@@ -153,7 +167,7 @@ public final class SessionClients implements Clients {
                             : plan)
                 .ifPresent(
                     plan -> {
-                      session.derived(plan.renewed(), found.siblings().versions().get(0));
+                      session.seen(found.siblings());
                       store.process().after(random.below(40), () -> send(store, session, plan));
                     }));
   }
