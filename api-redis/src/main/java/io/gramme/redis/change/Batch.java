@@ -85,7 +85,7 @@ public record Batch(
         found.isPresent()
                 && found.get().expiry() instanceof Expiry.At end
                 && end.hasPassed(now.nowMillis())
-            ? new ChangeTime(end.millis() - 1, now.order())
+            ? now.withMillis(end.millis() - 1)
             : now;
     boolean hasSortedSets = kind == Feature.SORTED_SETS;
     Optional<Value> value = found.map(it -> Hold.at(it, now));

@@ -119,7 +119,7 @@ public record Eval(Command command) {
 
     private Reply time() {
       if (!context.hasSortedSets()) return Refusals.untilUpgrade().reply();
-      if (micros.isEmpty()) micros = OptionalLong.of(context.time().order().uniqueMicros());
+      if (micros.isEmpty()) micros = OptionalLong.of(context.time().uniqueMicros());
       return Reply.time(micros.getAsLong());
     }
 

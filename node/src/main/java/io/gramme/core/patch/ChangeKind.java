@@ -19,7 +19,7 @@ public interface ChangeKind {
    * The result of one change.
    *
    * @param value the value afterwards, with an expiry time or none; empty for no value. A result
-   *     that equals the argument writes nothing
+   *     that equals the argument writes nothing, unless the change has taken a unique time
    * @param reply what the sender of the change receives once the value is chosen
    */
   record Result(Optional<Value> value, Blob reply) {}

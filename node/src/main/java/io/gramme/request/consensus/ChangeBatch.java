@@ -10,6 +10,7 @@ import io.gramme.request.coordination.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The changes that share the ballots of one round.
@@ -46,8 +47,10 @@ public record ChangeBatch(
    * @param value the value after the last change
    * @param decisions one for each change, without a revision
    * @param endTime later than each time that a change has read
+   * @param hasGivenTime whether a change has taken a unique time, which the key must remember
    */
-  record Applied(Optional<Value> value, List<Decision> decisions, HybridTime endTime) {
+  record Applied(
+      Optional<Value> value, List<Decision> decisions, HybridTime endTime, boolean hasGivenTime) {
 
     /** The outcome of the round if this version is chosen. */
     Decision chosenAs(long revision, HybridTime time) {
@@ -74,6 +77,8 @@ public record ChangeBatch(
    */
   Applied applyTo(Optional<Value> found, HybridTime foundTime) {
     time.order().observe(foundTime);
+    AtomicBoolean hasGivenTime = new AtomicBoolean();
+    var watched = new ChangeTime(time.nowMillis(), time.order(), () -> hasGivenTime.set(true));
     Optional<Value> value = found;
     List<Decision> decisions = new ArrayList<>(changes.size());
     long workBytes = 0;
@@ -82,7 +87,7 @@ public record ChangeBatch(
         decisions.add(new Decision.Refused(TOO_MUCH_WORK));
         continue;
       }
-      Optional<ChangeKind.Result> result = kinds.apply(change, value, time);
+      Optional<ChangeKind.Result> result = kinds.apply(change, value, watched);
       workBytes += sizeOf(value) + result.map(it -> it.reply().size()).orElse(0);
       if (result.isEmpty()) {
         decisions.add(new Decision.Refused(FAILED));
@@ -93,7 +98,7 @@ public record ChangeBatch(
         decisions.add(new Decision.Changed(result.get().reply(), 0, HybridTime.ZERO));
       }
     }
-    return new Applied(value, decisions, time.order().now());
+    return new Applied(value, decisions, time.order().now(), hasGivenTime.get());
   }
 
   private boolean isTooLarge(ChangeKind.Result result, Optional<Value> before) {

@@ -118,7 +118,7 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
       return keep(found, new Decision.Refused(new Refusal.WrongDataType()), now, mayWait);
     ChangeBatch.Applied applied =
         attempt.batch().applyTo(found.value(), found.siblings().latestTime());
-    if (applied.value().equals(found.value())) {
+    if (applied.value().equals(found.value()) && !applied.hasGivenTime()) {
       long revision = found.hasValue() ? revisionOf(found) : Condition.NO_VALUE;
       return keep(found, applied.chosenAs(revision, found.siblings().latestTime()), now, mayWait);
     }

@@ -40,7 +40,7 @@ class ChangeRoundTest {
       if (bytes.text().equals("fail")) throw new IllegalStateException("planted");
       if (bytes.text().equals("delete")) return new Result(Optional.empty(), Blob.EMPTY);
       if (bytes.text().equals("time"))
-        return new Result(Optional.of(Value.text("")), Blob.utf8("" + time.order().uniqueMicros()));
+        return new Result(value, Blob.utf8("" + time.uniqueMicros()));
       String text = value.map(it -> it.data().text()).orElse("") + bytes.text();
       return new Result(Optional.of(Value.text(text)), Blob.utf8(text));
     }
@@ -111,14 +111,14 @@ class ChangeRoundTest {
     assertThat(round.proposals()).extracting(Version::payload).containsExactly(new Tombstone());
   }
 
-  /** Each round has a clock of its own, and all show the same millisecond or an earlier one. */
+  /** No change alters the value. The clocks of the rounds show one millisecond, or earlier ones. */
   @ParameterizedTest
   @ValueSource(longs = {0, 900})
   void givesChangesLaterTimesThanThoseOfEarlierRounds(long lagMillis) {
     List<Long> times = new ArrayList<>();
     Vote found = FOUND;
     for (int ballot = 5; ballot < 8; ballot++) {
-      RoundFixture round = batch(true, "time", "time", "n" + ballot);
+      RoundFixture round = batch(true, "time", "time");
       long millis = RoundFixture.WALL_MILLIS - (ballot - 5) * lagMillis;
       var clock = new HybridClock(() -> millis, 10_000);
       round.batch =
