@@ -23,6 +23,12 @@ public record RedisKind(Feature feature) implements ChangeKind {
   public static final List<ChangeKind> ALL =
       List.of(new RedisKind(Feature.REDIS), new RedisKind(Feature.SORTED_SETS));
 
+  /** A node sends one batch of a key at a time. */
+  @Override
+  public boolean isBlocking() {
+    return true;
+  }
+
   @Override
   public Result apply(Blob bytes, Optional<Value> value, ChangeTime time) {
     Batch.Applied applied = Batch.decode(feature, bytes).applyTo(value, time);

@@ -28,6 +28,14 @@ public interface ChangeKind {
   Feature feature();
 
   /**
+   * Whether the sender holds back later requests for the key until a change ends. Such a change
+   * does not wait for a suspected coordinator, and its outcome is then unknown.
+   */
+  default boolean isBlocking() {
+    return false;
+  }
+
+  /**
    * Applies one change. After an exception, the change is rejected and has no effect.
    *
    * @param bytes all that the sender has put into the change

@@ -39,6 +39,10 @@ public final class ChangeKinds {
             .collect(Collectors.toUnmodifiableMap(ChangeKind::feature, kind -> kind)));
   }
 
+  boolean isBlocking(KeyOperation.Change change) {
+    return byFeature.containsKey(change.kind()) && byFeature.get(change.kind()).isBlocking();
+  }
+
   /** Empty if the kind is missing or fails. That must not end the other changes of a batch. */
   Optional<ChangeKind.Result> apply(
       KeyOperation.Change change, Optional<Value> value, ChangeTime time) {

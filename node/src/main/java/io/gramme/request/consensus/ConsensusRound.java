@@ -22,8 +22,8 @@ import java.util.List;
  * </pre>
  *
  * <p>A round that has never proposed the request's value has changed nothing. After a proposal, it
- * reports success or a failed condition only when a majority has accepted a higher or equal ballot.
- * Every other end is "unknown".
+ * reports success or a refusal only when a majority has accepted a higher or equal ballot. Every
+ * other end is "unknown".
  */
 public sealed interface ConsensusRound
     permits ConsensusRound.Idle, Preparing, ConsensusRound.Accepting, ConsensusRound.Finished {
@@ -40,7 +40,8 @@ public sealed interface ConsensusRound
    * What an attempt begins with.
    *
    * @param replicas the replica set of the node's current ring
-   * @param ballot above those of all earlier attempts; 0 for a read that promises nothing
+   * @param ballot above those of all earlier attempts; 0 promises nothing: for a read, and for a
+   *     write that only asks whether its proposals have taken effect
    * @param writerId that of this start of the node, see {@link io.gramme.core.causality.Writers}
    * @param operation the request, with an expiry time in place of a lifetime
    * @param time time for a new version
@@ -131,6 +132,9 @@ public sealed interface ConsensusRound
     @Override
     public Step<ConsensusRound, ConsensusEffect> onAttempt(Attempt attempt, Now now) {
       if (progress.hasEnded(now.nanos())) return onTimeout(now);
+      boolean givesUp =
+          attempt.ballot() == 0 && !(attempt.operation() instanceof KeyOperation.Read);
+      if (givesUp && !progress.hasProposed()) return onRefusal(Preparing.OVERTAKEN);
       return Preparing.begin(progress.attempted(), attempt, now);
     }
 

@@ -18,21 +18,34 @@ import java.util.List;
  * </pre>
  *
  * <p>No primary can write before its confirmation, so the origin may pass over a silent one. After
- * the confirmation, a write is never sent again.
+ * the confirmation, a write runs again only if its coordinator returns it without an effect.
  */
 sealed interface ForwardRound {
+
+  /** What a request does, which decides how long it waits for a silent coordinator. */
+  enum Kind {
+    READ,
+    WRITE,
+    /** A write behind which later requests for its key wait at the origin. */
+    BLOCKING_WRITE
+  }
 
   /**
    * @param primaries the primaries of the key, in the order of the preference list
    */
   static Step<ForwardRound, Effect> begin(
-      List<NodeId> primaries, NodeId self, Reach reach, boolean isRead) {
+      List<NodeId> primaries, NodeId self, Reach reach, Kind kind) {
     List<NodeId> candidates =
         primaries.stream()
             .filter(reach::isPrompt)
             .takeWhile(primary -> !primary.equals(self))
             .toList();
-    return Asking.first(candidates, isRead);
+    return Asking.first(candidates, kind);
+  }
+
+  /** Whether a primary cannot run the request, which has had no effect there and never will. */
+  private static boolean isReturned(Decision decision) {
+    return decision instanceof Decision.Refused it && it.why() instanceof Refusal.NotReady;
   }
 
   /** A primary has received the request. */
@@ -42,7 +55,12 @@ sealed interface ForwardRound {
     return Step.to(this);
   }
 
-  /** A node is suspected or down. */
+  /** A node has become unreachable, perhaps for a moment. */
+  default Step<ForwardRound, Effect> onSuspected(NodeId node) {
+    return onUnreachable(node);
+  }
+
+  /** A node is down, or cannot take the request. */
   default Step<ForwardRound, Effect> onUnreachable(NodeId node) {
     return Step.to(this);
   }
@@ -56,23 +74,23 @@ sealed interface ForwardRound {
    *
    * @param candidates the primary that was asked last, then those that follow it
    */
-  record Asking(List<NodeId> candidates, boolean isRead) implements ForwardRound {
+  record Asking(List<NodeId> candidates, Kind kind) implements ForwardRound {
 
-    private static Step<ForwardRound, Effect> first(List<NodeId> candidates, boolean isRead) {
+    private static Step<ForwardRound, Effect> first(List<NodeId> candidates, Kind kind) {
       return candidates.isEmpty()
           ? Step.to(new Finished(), new RunHere())
-          : Step.to(new Asking(candidates, isRead), new Forward(candidates.get(0)));
+          : Step.to(new Asking(candidates, kind), new Forward(candidates.get(0)));
     }
 
     @Override
     public Step<ForwardRound, Effect> onConfirm(Address from) {
-      return Step.to(new Awaiting(from, isRead), new Confirm(from));
+      return Step.to(new Awaiting(from, kind), new Confirm(from));
     }
 
     /** A full queue is an outcome: another node would only duel with it. */
     @Override
     public Step<ForwardRound, Effect> onDecided(Address from, Decision decision) {
-      return decision instanceof Decision.Refused it && it.why() instanceof Refusal.NotReady
+      return isReturned(decision)
           ? onUnreachable(from.node())
           : Step.to(new Finished(), new Reply(decision));
     }
@@ -84,12 +102,18 @@ sealed interface ForwardRound {
 
     @Override
     public Step<ForwardRound, Effect> onTimeout() {
-      return first(candidates.subList(1, candidates.size()), isRead);
+      return first(candidates.subList(1, candidates.size()), kind);
     }
   }
 
   /** Only the confirmed coordinator can tell the outcome. */
-  record Awaiting(Address coordinator, boolean isRead) implements ForwardRound {
+  record Awaiting(Address coordinator, Kind kind) implements ForwardRound {
+
+    /** A coordinator that has only paused still returns the outcome, so a write waits for it. */
+    @Override
+    public Step<ForwardRound, Effect> onSuspected(NodeId node) {
+      return kind == Kind.WRITE ? Step.to(this) : onUnreachable(node);
+    }
 
     @Override
     public Step<ForwardRound, Effect> onConfirm(Address from) {
@@ -98,9 +122,8 @@ sealed interface ForwardRound {
 
     @Override
     public Step<ForwardRound, Effect> onDecided(Address from, Decision decision) {
-      return from.equals(coordinator)
-          ? Step.to(new Finished(), new Reply(decision))
-          : Step.to(this);
+      if (!from.equals(coordinator)) return Step.to(this);
+      return Step.to(new Finished(), isReturned(decision) ? new RunHere() : new Reply(decision));
     }
 
     @Override
@@ -110,7 +133,8 @@ sealed interface ForwardRound {
 
     @Override
     public Step<ForwardRound, Effect> onTimeout() {
-      return Step.to(new Finished(), isRead ? new RunHere() : new Reply(Decision.UNKNOWN));
+      return Step.to(
+          new Finished(), kind == Kind.READ ? new RunHere() : new Reply(Decision.UNKNOWN));
     }
   }
 

@@ -96,7 +96,15 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
             .replicas(plan.partition(), plan.replicas())
             .map(ReplicaSet::primaries)
             .orElse(List.of());
-    apply(ForwardRound.begin(primaries, node.self(), reach, plan.isRead()));
+    apply(ForwardRound.begin(primaries, node.self(), reach, kind()));
+  }
+
+  private ForwardRound.Kind kind() {
+    if (plan.isRead()) return ForwardRound.Kind.READ;
+    return plan.operation() instanceof KeyOperation.Change change
+            && node.host().changeKinds().isBlocking(change)
+        ? ForwardRound.Kind.BLOCKING_WRITE
+        : ForwardRound.Kind.WRITE;
   }
 
   @Override
@@ -126,7 +134,7 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
   @Override
   public void onNodeSuspected(NodeId peer) {
     runner.onUnreachable(peer, false);
-    apply(forwarding.onUnreachable(peer));
+    apply(forwarding.onSuspected(peer));
   }
 
   @Override

@@ -23,6 +23,10 @@ import java.util.Optional;
 public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attempt, Phase phase)
     implements ConsensusRound {
 
+  /** The request has had no effect, and its origin may run it again. */
+  static final Refusal OVERTAKEN =
+      new Refusal.NotReady("the rounds of other nodes overtake those of this one");
+
   private static final Refusal EXHAUSTED =
       new Refusal.NoMajority("the request has no time or no attempt left");
 
@@ -79,6 +83,7 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
     if (progress.hasEnded(now.nanos())) return onRefusal(EXHAUSTED);
     Finding found = Finding.of(phase.votes()).asOf(now.millis());
     if (progress.hasProposed()) {
+      if (attempt.ballot() == 0 && !found.isChosen()) return askAgain(found, now, mayWait);
       Writers writers = found.writers();
       Optional<Decision> own =
           progress
@@ -89,6 +94,11 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
       // The value may be built on the request's own, although it has no entry of it.
       if (writers.floor() >= progress.proposed().get(0).revision())
         return Finished.with(Decision.UNKNOWN);
+      // Each later version is built on this chosen one, so no lower proposal can take effect.
+      if (attempt.ballot() == 0)
+        return isOvertakenBy(found)
+            ? Finished.with(new Decision.Refused(OVERTAKEN))
+            : again(found, Retry.AT_ONCE, now);
     }
     if (attempt.operation() instanceof KeyOperation.Read)
       return keep(found, new Decision.Chosen(found.siblings()), now, mayWait);
@@ -105,6 +115,18 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
     if (!progress.isConfirmed()) return awaitConfirmation(now, mayWait);
     Version proposal = successorOf(found, write.payload(), attempt.time());
     return replace(proposal, new Decision.Chosen(Siblings.of(proposal)), now);
+  }
+
+  /** A rival's next version may soon be chosen. Without a rival, the round needs a ballot. */
+  private Step<ConsensusRound, ConsensusEffect> askAgain(Finding found, Now now, boolean mayWait) {
+    return mayWait && !phase.votes().awaited().isEmpty()
+        ? grace(now)
+        : again(found, new Retry(Duration.ZERO, isOvertakenBy(found)), now);
+  }
+
+  private boolean isOvertakenBy(Finding found) {
+    long ballot = Ballots.ballotOf(found.siblings());
+    return progress.proposed().stream().allMatch(it -> it.revision() < ballot);
   }
 
   /** Applies the batch to a value that none of its proposals has led to. */

@@ -52,6 +52,7 @@ final class RoundRunner implements ConsensusEffect.Shell {
   private final RequestScope request;
   private final ConsensusPlan plan;
   private final long endNanos;
+  private final boolean isForwarded;
   private final Runnable onNeedsTurn;
   private final Consumer<Decision> onDecided;
   private final PhaseMessages messages;
@@ -62,6 +63,10 @@ final class RoundRunner implements ConsensusEffect.Shell {
   private Wait wait = Wait.NOTHING;
   private boolean isInQueue;
   private int lostDuels;
+
+  /** Whether the next attempt takes no ballot, and only tries to return the write to its origin. */
+  private boolean givesUp;
+
   private boolean isConfirmed;
 
   /** The outcome of a write that waits behind its rivals, see {@link #reply}. */
@@ -88,6 +93,7 @@ final class RoundRunner implements ConsensusEffect.Shell {
     this.request = request;
     this.plan = plan;
     this.isConfirmed = isConfirmed;
+    isForwarded = !isConfirmed;
     this.onNeedsTurn = onNeedsTurn;
     this.onDecided = onDecided;
     endNanos = host.nanoTime() + request.timeout().toNanos();
@@ -252,7 +258,7 @@ final class RoundRunner implements ConsensusEffect.Shell {
       return;
     }
     long ballot =
-        isInQueue
+        isInQueue && !givesUp
             ? node.ballots()
                 .next(plan.partition(), local.highestPromise(plan.partition()), local.wallMillis())
             : 0;
@@ -328,6 +334,12 @@ final class RoundRunner implements ConsensusEffect.Shell {
       lostDuels++;
       node.contended().onContention(plan.key(), host.nanoTime());
     }
+    // Behind a slow link, a round would lose each duel until its request ends.
+    givesUp =
+        retry.hasLostDuel()
+            && isForwarded
+            && !plan.isRead()
+            && request.timeout().minus(timeLeft()).compareTo(node.limits().phase()) > 0;
     Duration maxPause = retry.maxPause();
     if (maxPause.isZero()) {
       attempt();

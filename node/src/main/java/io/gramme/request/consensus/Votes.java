@@ -70,10 +70,13 @@ public record Votes(ReplicaSet replicas, List<Vote> slots) {
     return hasMajority(vote -> !(vote instanceof Denied));
   }
 
-  /** Whether no majority is left, or only one with late replicas, which a higher ballot avoids. */
+  /**
+   * Whether no majority is left, or only one with late or suspected replicas, which a higher ballot
+   * avoids.
+   */
   boolean hasFailed() {
     return !canBeGranted()
-        || has(Awaited.LATE)
+        || (has(Awaited.LATE) || has(Awaited.SUSPECTED))
             && !has(Awaited.REACHABLE)
             && has(Denied.OUTBID)
             && hasMajority(vote -> grants(vote) || vote == Denied.OUTBID);

@@ -36,6 +36,7 @@ import io.gramme.request.consensus.Vote.Denied;
 import io.gramme.request.coordination.Reach;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.ReplicaSet;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -196,6 +197,44 @@ class ConsensusRoundTest {
     write.reach = write.reach.withLate(Set.of(C));
     assertThat(write.attempt(9).vote(ABSENT, A).vote(Denied.OUTBID, B).last())
         .isEqualTo(Retry.AT_ONCE);
+  }
+
+  @Test
+  void retriesAtOnceWhenOnlySuspectedReplicaCouldSaveTheAttempt() {
+    RoundFixture write = write(Condition.NONE, MILK);
+    write.reach = write.reach.suspecting(C);
+    assertThat(write.attempt(9).vote(ABSENT, A).vote(Denied.OUTBID, B).last())
+        .isEqualTo(Retry.AT_ONCE);
+  }
+
+  @Test
+  void writeGivesUpAtOnceWhenItHasProposedNothing() {
+    assertThat(write(Condition.NONE, MILK).attempt(0).decision())
+        .contains(refused(Preparing.OVERTAKEN));
+  }
+
+  @Test
+  void writeThatGivesUpSucceedsWhenChosenVersionIsBuiltOnItsOwn() {
+    RoundFixture write = outbidAfterProposal(Condition.NONE);
+    Version own = write.proposals().get(0);
+    assertThat(write.attempt(0).vote(voted(ofRival(own)), A, B).decision()).contains(chosen(own));
+  }
+
+  @Test
+  void writeGivesUpWhenChosenVersionHasOvertakenItsProposal() {
+    RoundFixture write = outbidAfterProposal(Condition.NONE);
+    write.attempt(0).vote(voted(ofRival(NEW)), A, B);
+    assertThat(write.decision()).contains(refused(Preparing.OVERTAKEN));
+  }
+
+  @Test
+  void writeDoesNotGiveUpWhileItsProposalCanTakeEffect() {
+    RoundFixture beforeRival =
+        outbidAfterProposal(Condition.NONE).attempt(0).vote(voted(NEW), A, B);
+    assertThat(beforeRival.last()).isEqualTo(Retry.AT_ONCE);
+    RoundFixture duringRival = outbidAfterProposal(Condition.NONE).attempt(0);
+    duringRival.vote(voted(ofRival(NEW)), A).vote(voted(NEW), B).timeout();
+    assertThat(duringRival.last()).isEqualTo(new Retry(Duration.ZERO, true));
   }
 
   private static Version ofRival(Version found) {

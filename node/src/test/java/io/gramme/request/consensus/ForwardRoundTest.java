@@ -12,6 +12,7 @@ import io.gramme.request.consensus.ConsensusProtocol.Address;
 import io.gramme.request.consensus.ForwardRound.Confirm;
 import io.gramme.request.consensus.ForwardRound.Effect;
 import io.gramme.request.consensus.ForwardRound.Forward;
+import io.gramme.request.consensus.ForwardRound.Kind;
 import io.gramme.request.consensus.ForwardRound.Reply;
 import io.gramme.request.consensus.ForwardRound.RunHere;
 import io.gramme.request.consensus.ForwardRound.ShortenWait;
@@ -35,7 +36,7 @@ class ForwardRoundTest {
   void runsHereWhenNoEarlierPrimaryIsReachable() {
     assertThat(write(A).effects()).containsExactly(new RunHere());
     Reach withoutA = new Reach(Set.of(B, C), Set.of(A));
-    assertThat(ForwardRound.begin(PRIMARIES, B, withoutA, false).effects())
+    assertThat(ForwardRound.begin(PRIMARIES, B, withoutA, Kind.WRITE).effects())
         .containsExactly(new RunHere());
   }
 
@@ -70,8 +71,24 @@ class ForwardRoundTest {
   }
 
   @Test
+  void confirmedWriteWaitsForSuspectedCoordinatorUnlessItBlocksOthers() {
+    assertThat(confirmed(Kind.WRITE).onSuspected(A).effects()).isEmpty();
+    assertThat(confirmed(Kind.BLOCKING_WRITE).onSuspected(A).effects())
+        .containsExactly(new ShortenWait());
+    assertThat(confirmed(Kind.READ).onSuspected(A).effects()).containsExactly(new ShortenWait());
+  }
+
+  @Test
+  void runsHereWhenConfirmedCoordinatorReturnsTheWrite() {
+    var returned = new Decision.Refused(Preparing.OVERTAKEN);
+    assertThat(confirmed(Kind.WRITE).onDecided(AT_A, returned).effects())
+        .containsExactly(new RunHere());
+  }
+
+  @Test
   void readRunsHereAfterTimeout() {
-    ForwardRound round = ForwardRound.begin(PRIMARIES, D, ALL, true).next().onConfirm(AT_A).next();
+    ForwardRound round =
+        ForwardRound.begin(PRIMARIES, D, ALL, Kind.READ).next().onConfirm(AT_A).next();
     assertThat(round.onTimeout().effects()).containsExactly(new RunHere());
   }
 
@@ -83,7 +100,11 @@ class ForwardRoundTest {
     assertThat(round.onDecided(AT_A, FULL).effects()).containsExactly(new Reply(FULL));
   }
 
+  private static ForwardRound confirmed(Kind kind) {
+    return ForwardRound.begin(PRIMARIES, D, ALL, kind).next().onConfirm(AT_A).next();
+  }
+
   private static Step<ForwardRound, Effect> write(NodeId origin) {
-    return ForwardRound.begin(PRIMARIES, origin, ALL, false);
+    return ForwardRound.begin(PRIMARIES, origin, ALL, Kind.WRITE);
   }
 }
