@@ -30,9 +30,6 @@ public final class PeerView implements OwnDisk, ReapMarks.Disk {
 
   static final long PROBE_EVERY_MILLIS = 400;
 
-  /** The time for which an unreachable peer is suspected, before it counts as down. */
-  static final long SUSPICION_MILLIS = 3_000;
-
   private final NodeProcess process;
   private final Machine machine;
   private final World world;
@@ -94,7 +91,7 @@ public final class PeerView implements OwnDisk, ReapMarks.Disk {
   /** Suspects a peer until it responds to a probe. */
   void suspect(NodeId peer) {
     world.disturbances.addSuspicion();
-    lose(peer, SUSPICION_MILLIS);
+    lose(peer, world.scenario.suspicionMillis);
   }
 
   /** Notices all changes at once. */
@@ -122,7 +119,7 @@ public final class PeerView implements OwnDisk, ReapMarks.Disk {
       } else if (now - lastAnswers.getOrDefault(peer.id, 0L) >= timeoutMillis) {
         boolean mayRespond =
             timeoutMillis > 0 || peer.process().filter(NodeProcess::isPaused).isPresent();
-        lose(peer.id, mayRespond ? SUSPICION_MILLIS : 0);
+        lose(peer.id, mayRespond ? world.scenario.suspicionMillis : 0);
       }
     }
   }

@@ -74,7 +74,7 @@ final class Requests implements ConsensusHost, RequestActors<Requests.Actor> {
                 areAllValuesLarge ? 0 : BYTES_LIMIT,
                 REPLICA_TIMEOUT,
                 READ_REPAIR_TIMEOUT,
-                Duration.ofMillis(PeerView.SUSPICION_MILLIS),
+                Duration.ofMillis(world.scenario.suspicionMillis),
                 HINT_GRACE,
                 world.has(PlantedFault.TOKEN_NEVER_AGES)
                     ? Duration.ofDays(1)

@@ -74,6 +74,9 @@ public final class Scenario {
   /** The time without a response after which a peer is unreachable. */
   public int detectionMillis = 2_000;
 
+  /** The time for which an unreachable peer is suspected, before it counts as down. */
+  public long suspicionMillis = 3_000;
+
   /** The largest difference between a wall clock and the true time, without a jump. */
   public int maxClockErrorMillis;
 

@@ -15,14 +15,24 @@ enum Illness {
   PAUSE(1),
   /** Two members are 30 ms away from the start. That is no fault. */
   DISTANT_ZONE(0),
-  TWO_SLOW_DISKS(2),
-  ALL_SLOW(5);
+  /** A write can wait for both disks, one after the other. */
+  TWO_SLOW_DISKS(2, 2_000),
+  ALL_SLOW(5, 1_000);
 
   /** The first members are ill. */
   final int members;
 
+  /** The longest time of a request. */
+  final int limitMillis;
+
+  /** An illness under which requests meet the SLA of the Dynamo paper. */
   Illness(int members) {
+    this(members, 300);
+  }
+
+  Illness(int members, int limitMillis) {
     this.members = members;
+    this.limitMillis = limitMillis;
   }
 
   static Illness of(long seed) {

@@ -1,5 +1,6 @@
 package io.gramme.simulation.latency;
 
+import io.gramme.cluster.liveness.Suspicions;
 import io.gramme.replica.vnode.Voters;
 import io.gramme.request.consensus.ConsensusLimits;
 import io.gramme.simulation.Histories;
@@ -19,6 +20,7 @@ public final class LatencyHistories implements Histories {
     scenario.hasEarlierVersion = false;
     scenario.maxClockErrorMillis = 0;
     scenario.maxSyncMillis = 4;
+    scenario.suspicionMillis = Suspicions.TIMEOUT.toMillis();
     scenario.attempts = ConsensusLimits.DEFAULT.attempts();
     scenario.waitingPerKey = ConsensusLimits.DEFAULT.waitingPerKey();
     scenario.voters = Voters.Limits.DEFAULT;

@@ -68,18 +68,14 @@ final class TimedClients implements Clients {
       new WriteOptions(
           Quorum.DEFAULT, Quorum.DEFAULT, Quorum.DEFAULT, Quorum.DEFAULT, SyncOnWrite.ALL, TIMEOUT);
 
-  private static final int SLA_MILLIS = 300;
   private static final int ROUNDS = 400;
   private static final int ROUND_MILLIS = 30;
   private static final int WRITES = 2 * ROUNDS;
 
-  /** The SLA concerns 99.9 % of the requests. */
-  private static final int MAX_SLOW = ROUNDS * Kind.values().length / 1_000;
-
   private static final int HEALTHY_MILLIS = 3_000;
 
-  /** A coordinator that falls ill with an increment in hand delays it: no other may repeat it. */
-  private static final int ONSET_MILLIS = 1_000;
+  /** The time until each member has sent a write to a slow disk, and has found it overdue. */
+  private static final int UNNOTICED_DISK_MILLIS = 500;
 
   private final World world;
   private final Illness illness;
@@ -88,7 +84,6 @@ final class TimedClients implements Clients {
   private int open = ROUNDS * Kind.values().length;
   private int versions;
   private int hints;
-  private int slow;
 
   TimedClients(World world, Illness illness) {
     this.world = world;
@@ -190,16 +185,22 @@ final class TimedClients implements Clients {
         outcome instanceof WriteOutcome.Refused
             || outcome instanceof ReadOutcome.Refused
             || outcome instanceof Decision.Refused;
-    boolean hasSla = illness.members <= 1 && illness != Illness.DISTANT_ZONE;
-    if (!hasFailed && !(hasSla && world.now() - begin > SLA_MILLIS)) return;
-    boolean isAtOnset =
-        illness.members == 1 && world.now() > onsetMillis && begin < onsetMillis + ONSET_MILLIS;
-    if (isAtOnset && (kind == Kind.INCREMENT || kind == Kind.CONTENDED))
-      world.count(LatencyEvent.SLOW_AT_ONSET, 1);
-    else if (hasFailed || ++slow > MAX_SLOW)
+    if (hasFailed || world.now() - begin > illness.limitMillis && !mayBeSlow(kind, begin))
       throw new ViolationException(
           "%s misses the SLA with %s, %d ms after the onset: it takes %d ms for %s"
               .formatted(kind, illness, begin - onsetMillis, world.now() - begin, outcome));
+    if (illness.members == 1 && world.now() - begin > illness.limitMillis)
+      world.count(LatencyEvent.SLOW_AT_ONSET, 1);
+  }
+
+  private boolean mayBeSlow(Kind kind, long begin) {
+    // Limit "Contended keys".
+    if (illness.members > 1 || illness == Illness.DISTANT_ZONE) return kind == Kind.CONTENDED;
+    if (illness == Illness.NONE || world.now() <= onsetMillis) return false;
+    // Limit "The onset of an illness": no other coordinator may repeat these two kinds.
+    if (kind == Kind.CONTENDED) return begin <= onsetMillis;
+    return kind == Kind.INCREMENT
+        && begin <= onsetMillis + (illness == Illness.SLOW_DISK ? UNNOTICED_DISK_MILLIS : 0);
   }
 
   private void checkResult(Object outcome) {
@@ -235,7 +236,8 @@ final class TimedClients implements Clients {
     world.count(LatencyEvent.HINTS_FOR_SLOW_MEMBERS, hints);
     if (copies > ROUNDS / 10)
       throw new ViolationException(illness + " causes " + copies + " second copies");
-    // A write needs a hint for a member that is unreachable, or without which it has no quorum.
+    // Limit "Extra work". A write needs a hint for a member that is unreachable, or without which
+    // it has no quorum.
     boolean needsHints = illness == Illness.PAUSE || illness == Illness.TWO_SLOW_DISKS;
     if (hints > (needsHints ? WRITES : WRITES / 10))
       throw new ViolationException(illness + " causes " + hints + " hints");
