@@ -4,6 +4,7 @@ import com.google.common.collect.Sets;
 import io.gramme.simulation.bulk.BulkClients;
 import io.gramme.simulation.bulk.BulkEvent;
 import io.gramme.simulation.bulk.BulkFaults;
+import io.gramme.simulation.bulk.HiddenSiblingClients;
 import io.gramme.simulation.consensus.ChangeClients;
 import io.gramme.simulation.consensus.ConsensusEvent;
 import io.gramme.simulation.consensus.ConsistentClients;
@@ -50,7 +51,8 @@ record MixedHistories(int operations, int nodes) implements Histories {
           new SessionClients(world),
           new ChangeClients(world),
           new ExpiringMaps(world),
-          new BulkClients(world));
+          new BulkClients(world),
+          new HiddenSiblingClients(world));
     return world;
   }
 

@@ -42,7 +42,10 @@ public final class BulkClients implements Clients {
   private static final int WORK_MILLIS = 20_000;
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  /** A tombstone must lose against each write of this time before its read. */
+  /**
+   * A tombstone must lose against each write of this time before its read. An older one is in the
+   * row "one of two concurrent writes".
+   */
   private static final int YIELDING_MILLIS = 10_000;
 
   private final World world;
@@ -224,10 +227,14 @@ public final class BulkClients implements Clients {
     return result -> store.process().enqueue(() -> action.accept(result));
   }
 
-  /** All writes of the bucket are synced. */
+  /** Limit "Bulk work after a lost disk". */
   @Override
   public void beforeLoss(Machine machine, Loss loss) {
-    hasLostDisk |= loss != Loss.KILL && loss != Loss.POWER_LOSS;
+    hasLostDisk |= takesSyncedWrites(loss);
+  }
+
+  static boolean takesSyncedWrites(Loss loss) {
+    return loss != Loss.KILL && loss != Loss.POWER_LOSS && loss != Loss.FAILED_WRITE;
   }
 
   @Override

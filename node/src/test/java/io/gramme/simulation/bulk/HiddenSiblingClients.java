@@ -3,14 +3,22 @@ package io.gramme.simulation.bulk;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.causality.Context;
+import io.gramme.core.causality.ImportWriter;
+import io.gramme.core.causality.Reconciliation;
+import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Durability;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.CreateVersion;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Merge;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.MergeCause;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.WriteOptions;
@@ -21,143 +29,130 @@ import io.gramme.service.bulk.RangeDeletion;
 import io.gramme.simulation.Clients;
 import io.gramme.simulation.KeyValue;
 import io.gramme.simulation.Machine;
+import io.gramme.simulation.NodeProcess;
 import io.gramme.simulation.RandomSource;
-import io.gramme.simulation.ViolationException;
 import io.gramme.simulation.World;
+import io.gramme.storage.Loss;
+import io.gramme.storage.records.StoredCopy;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Clients of a bucket that keeps siblings, then has last-write-wins, and then keeps siblings again.
- * A write after a read, and the delete of a range, must supersede each sibling that a majority of
- * the primaries had stored before that read. No disk may be lost.
+ * Clients of a bucket whose {@code allow_mult} an operator turns off, and on again. Each {@link
+ * Writer} replaces the siblings of one key meanwhile. Further keys receive only writes without a
+ * context, under both policies. {@link SiblingHistory} has the checks.
  */
-final class HiddenSiblingClients implements Clients {
+public final class HiddenSiblingClients implements Clients {
 
-  /** What these clients count. */
-  enum Event {
-    SIBLINGS_REPLACED_AFTER_READS,
-    SIBLINGS_DELETED_BY_RANGES
+  /** The ways to replace a key after a read. */
+  private enum Writer {
+    PUT(BulkEvent.SIBLINGS_REPLACED_BY_PUTS),
+    DELETE(BulkEvent.SIBLINGS_REPLACED_BY_DELETES),
+    RANGE(BulkEvent.SIBLINGS_REPLACED_BY_RANGES),
+    /** A mirror and {@code restore --into} create their versions in the same way. */
+    IMPORT(BulkEvent.SIBLINGS_REPLACED_BY_IMPORTS);
+
+    final BulkEvent event;
+
+    Writer(BulkEvent event) {
+      this.event = event;
+    }
   }
 
   private static final Bucket BUCKET = Key.of("hiding", "any").bucket();
-  private static final int KEYS = 12;
-  private static final int PHASE_MILLIS = 8_000;
-  private static final int HEALING_MILLIS = 600_000;
+  private static final int BLIND_KEYS = 2;
+  private static final int PHASE_MILLIS = 5_000;
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  /** More than the interval at which a node looks for records that it no longer replicates. */
+  private static final int HEALING_MILLIS = 1_000_000;
 
   private final World world;
   private final RandomSource random;
-
-  /** The acknowledged versions of the time before any node had last-write-wins. */
-  private final Map<Key, List<Version>> siblings = new LinkedHashMap<>();
-
-  private final Map<Version, Key> replaced = new LinkedHashMap<>();
-  private boolean hasChanged;
+  private final Map<Key, SiblingHistory> histories = new LinkedHashMap<>();
   private long endMillis;
-  private int puts;
+  private int values;
 
-  HiddenSiblingClients(World world) {
+  public HiddenSiblingClients(World world) {
     this.world = world;
     this.random = world.random.split();
-    for (int i = 0; i < KEYS; i++)
-      siblings.put(new Key(BUCKET, Blob.utf8("h" + i)), new ArrayList<>());
   }
 
   @Override
   public Map<BucketCatalog.Scope, Map<String, Object>> buckets() {
-    return Map.of(
-        BucketCatalog.Scope.of(BUCKET),
-        Map.of(
-            "allow_mult",
-            true,
-            "pr",
-            "quorum",
-            "pw",
-            "quorum",
-            BucketProperties.DURABILITY,
-            "sync"));
+    Map<String, Object> properties = new HashMap<>(Map.of("pr", "quorum", "pw", "quorum"));
+    properties.put("allow_mult", true);
+    properties.put(BucketProperties.STRICT_QUORUM, true);
+    properties.put(BucketProperties.DURABILITY, "sync");
+    return Map.of(BucketCatalog.Scope.of(BUCKET), properties);
   }
 
   @Override
   public int minMembers() {
-    return 3;
+    return 2;
   }
 
   @Override
   public void begin() {
-    endMillis = world.now() + 2 * PHASE_MILLIS + 2 * TIMEOUT.toMillis();
-    for (Key key : siblings.keySet()) {
-      for (int i = 0; i < 3; i++) at(random.below(PHASE_MILLIS), store -> put(store, key));
-      for (int i = 0; i < 2; i++) {
-        int kind = random.below(5);
-        at(
-            PHASE_MILLIS + random.below(PHASE_MILLIS),
-            store -> {
-              if (kind < 2) put(store, key);
-              else if (kind < 4) replace(store, key, kind == 2 ? nextValue() : new Tombstone());
-              else deleteRange(store, key);
-            });
-      }
-    }
+    endMillis = world.now() + 3 * PHASE_MILLIS + TIMEOUT.toMillis();
     world.timeline.after(PHASE_MILLIS, () -> allowSiblings(false));
-    world.timeline.after(2 * PHASE_MILLIS - 1_000, () -> allowSiblings(true));
+    world.timeline.after(2 * PHASE_MILLIS, () -> allowSiblings(true));
+    for (Writer writer : Writer.values()) {
+      SiblingHistory history = add();
+      for (int i = 0; i < 3; i++) during(0, store -> putSibling(store, history));
+      during(1, store -> replace(store, history, writer));
+    }
+    for (int key = 0; key < BLIND_KEYS; key++) {
+      SiblingHistory history = add();
+      for (int i = 0; i < 6; i++) during(i / 2, store -> putBlindly(store, history));
+    }
+  }
+
+  private SiblingHistory add() {
+    Key key = new Key(BUCKET, Blob.utf8("h" + histories.size()));
+    return histories.computeIfAbsent(key, any -> new SiblingHistory(world, key));
   }
 
   private void allowSiblings(boolean isAllowed) {
-    hasChanged = true;
-    world.operator.set(world.members.anyParticipant(), BUCKET, "allow_mult", isAllowed);
+    world.operator.set(anyMachine(), BUCKET, "allow_mult", isAllowed);
   }
 
-  private void at(long millis, Consumer<KeyValue> request) {
+  private void during(int phase, Consumer<KeyValue> request) {
     world.timeline.after(
-        millis,
-        () -> world.members.anyParticipant().deliver(it -> request.accept(new KeyValue(it))));
+        phase * PHASE_MILLIS + random.below(PHASE_MILLIS),
+        () -> anyMachine().deliver(it -> request.accept(new KeyValue(it))));
+  }
+
+  private Machine anyMachine() {
+    List<Machine> all = world.members.participants();
+    List<Machine> awake = all.stream().filter(Machine::isAwake).toList();
+    return random.any(awake.isEmpty() ? all : awake);
+  }
+
+  private static boolean keepsSiblings(KeyValue store) {
+    return store.process().machine.catalog().of(BUCKET).orElseThrow().keepsSiblings();
   }
 
   private Value nextValue() {
-    return Value.text("v" + ++puts);
+    return Value.text("v" + ++values);
   }
 
-  private void put(KeyValue store, Key key) {
+  /** Under last-write-wins, this write could discard a sibling that its coordinator lacks. */
+  private void putSibling(KeyValue store, SiblingHistory history) {
+    if (!keepsSiblings(store)) return;
     Value value = nextValue();
-    write(
-        store,
-        key,
-        Context.NONE,
-        value,
-        written -> {
-          if (!hasChanged)
-            written
-                .values()
-                .filter(it -> it.payload().equals(value))
-                .forEach(siblings.get(key)::add);
-        });
+    write(store, history.key, Context.NONE, value, history.beginSibling(value));
   }
 
-  private void replace(KeyValue store, Key key, Payload payload) {
-    List<Version> before = List.copyOf(siblings.get(key));
-    store.get(
-        key,
-        ReadOptions.defaults(TIMEOUT),
-        outcome -> {
-          if (outcome instanceof ReadOutcome.Found found)
-            store
-                .process()
-                .enqueue(
-                    () ->
-                        write(
-                            store,
-                            key,
-                            found.context(),
-                            payload,
-                            written ->
-                                onReplaced(key, before, Event.SIBLINGS_REPLACED_AFTER_READS)));
-        });
+  private void putBlindly(KeyValue store, SiblingHistory history) {
+    Value value = nextValue();
+    Consumer<Siblings> done = keepsSiblings(store) ? history.beginLasting(value) : any -> {};
+    write(store, history.key, Context.NONE, value, done);
   }
 
   private static void write(
@@ -172,26 +167,48 @@ final class HiddenSiblingClients implements Clients {
         });
   }
 
+  private void replace(KeyValue store, SiblingHistory history, Writer writer) {
+    if (keepsSiblings(store) || !store.process().machine.isParticipant()) return;
+    SiblingHistory.Replacement replacement = history.beginReplacement(writer.event);
+    switch (writer) {
+      case PUT -> writeAfterRead(store, history.key, nextValue(), replacement);
+      case DELETE -> writeAfterRead(store, history.key, new Tombstone(), replacement);
+      case RANGE -> deleteRange(store, history.key, replacement);
+      case IMPORT -> overwrite(store, history.key, replacement);
+    }
+  }
+
+  private static void writeAfterRead(
+      KeyValue store, Key key, Payload payload, SiblingHistory.Replacement replacement) {
+    read(
+        store,
+        key,
+        found -> {
+          replacement.onSending(found.context().seen());
+          write(store, key, found.context(), payload, any -> replacement.onAcknowledged());
+        });
+  }
+
+  private static void read(KeyValue store, Key key, Consumer<ReadOutcome.Found> then) {
+    store.get(
+        key,
+        ReadOptions.defaults(TIMEOUT),
+        outcome -> {
+          if (outcome instanceof ReadOutcome.Found found)
+            store.process().enqueue(() -> then.accept(found));
+        });
+  }
+
   /** Deletes only one key of the range, so that the others keep their siblings. */
-  private void deleteRange(KeyValue store, Key key) {
+  private void deleteRange(KeyValue store, Key key, SiblingHistory.Replacement replacement) {
     Machine machine = store.process().machine;
-    if (!machine.isParticipant()) return;
-    List<Version> before = List.copyOf(siblings.get(key));
     long readMillis = machine.wallMillis();
     Consumer<Range> onRange =
-        range -> {
-          List<RecordBatch.Item> tombstone =
-              new RangeDeletion(BUCKET, range, readMillis, random.bits())
-                  .nextBatch().items().stream().filter(it -> it.key().equals(key)).toList();
-          if (tombstone.isEmpty()) return;
-          store.merge(
-              BUCKET,
-              new RecordBatch(tombstone),
-              TIMEOUT,
-              hasQuorum -> {
-                if (hasQuorum) onReplaced(key, before, Event.SIBLINGS_DELETED_BY_RANGES);
-              });
-        };
+        range ->
+            new RangeDeletion(BUCKET, range, readMillis, random.bits())
+                .nextBatch().items().stream()
+                    .filter(it -> it.key().equals(key))
+                    .forEach(it -> merge(store, it, replacement));
     store.bulk(
         BUCKET,
         reads ->
@@ -202,9 +219,68 @@ final class HiddenSiblingClients implements Clients {
                 it -> store.process().enqueue(() -> it.ifPresent(onRange))));
   }
 
-  private void onReplaced(Key key, List<Version> values, Event event) {
-    world.count(event, values.size());
-    values.forEach(value -> replaced.put(value, key));
+  /** As an import does, it reads a key alone if the replicas of its batch differ. */
+  private void overwrite(KeyValue store, Key key, SiblingHistory.Replacement replacement) {
+    Consumer<Siblings> onRead =
+        stored -> {
+          ImportWriter writer = new ImportWriter(random.bits(), 1);
+          Version version =
+              writer.version(0, stored.latestTime().next(), writer.past(stored), nextValue());
+          merge(store, new RecordBatch.Item(key, Siblings.of(version)), replacement);
+        };
+    Consumer<Map<Key, Siblings>> onBatch =
+        agreed -> {
+          if (!agreed.containsKey(key)) read(store, key, it -> onRead.accept(it.withHidden()));
+          else if (!agreed.get(key).isEmpty()) onRead.accept(agreed.get(key));
+        };
+    store.bulk(
+        BUCKET,
+        reads ->
+            reads.ofKeys(List.of(key), it -> store.process().enqueue(() -> onBatch.accept(it))));
+  }
+
+  private static void merge(
+      KeyValue store, RecordBatch.Item item, SiblingHistory.Replacement replacement) {
+    replacement.onSending(item.siblings().seen());
+    store.merge(
+        BUCKET,
+        new RecordBatch(List.of(item)),
+        TIMEOUT,
+        hasQuorum -> {
+          if (hasQuorum) replacement.onAcknowledged();
+        });
+  }
+
+  @Override
+  public void serve(NodeProcess at, Command command, Consumer<Command> vnode) {
+    if (command instanceof CreateVersion it && discards(it.key(), it.policy())) {
+      Siblings before = at.machine.record(it.key()).siblings();
+      vnode.accept(command);
+      histories.get(it.key()).onDiscardingWrite();
+      // An ambush can have ended the process, or exchanged its disk.
+      if (at.machine.process().equals(Optional.of(at)))
+        histories.get(it.key()).onCreated(before, at.machine.record(it.key()).siblings());
+      return;
+    }
+    if (command instanceof Merge it
+        && it.cause() == MergeCause.WRITE
+        && discards(it.key(), it.policy())) histories.get(it.key()).onDiscardingWrite();
+    vnode.accept(command);
+  }
+
+  private boolean discards(Key key, ReplicationPolicy policy) {
+    return policy.reconciliation() == Reconciliation.LAST_WRITE_WINS && histories.containsKey(key);
+  }
+
+  @Override
+  public void onStored(Machine at, StoredCopy copy, Durability durability) {
+    if (histories.containsKey(copy.key()))
+      histories.get(copy.key()).onStored(copy.record().siblings());
+  }
+
+  @Override
+  public void beforeLoss(Machine machine, Loss loss) {
+    if (BulkClients.takesSyncedWrites(loss)) histories.values().forEach(SiblingHistory::onLostDisk);
   }
 
   @Override
@@ -214,24 +290,14 @@ final class HiddenSiblingClients implements Clients {
 
   @Override
   public void check() {
-    if (world.runUntil(HEALING_MILLIS, () -> stored().isEmpty())) return;
-    Version value = stored().get(0);
-    throw new ViolationException(
-        replaced.get(value), "I7: the replaced sibling " + value.dot() + " stays");
-  }
-
-  private List<Version> stored() {
-    return replaced.keySet().stream()
-        .filter(
-            value ->
-                world.members.participants().stream()
-                    .flatMap(machine -> machine.record(replaced.get(value)).siblings().values())
-                    .anyMatch(value::equals))
-        .toList();
+    for (SiblingHistory history : histories.values()) {
+      world.runUntil(HEALING_MILLIS, () -> history.difference().isEmpty());
+      history.checkEnd();
+    }
   }
 
   @Override
   public String toString() {
-    return KEYS + " keys with hidden siblings";
+    return "keys with hidden siblings";
   }
 }

@@ -1,2 +1,4 @@
-/** The batches and ranges of import, export and {@code empty}, as a kind of key. */
+/**
+ * The batches and ranges of import, export and {@code empty}, and the siblings that they must end.
+ */
 package io.gramme.simulation.bulk;
