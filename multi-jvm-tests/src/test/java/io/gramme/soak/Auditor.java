@@ -26,7 +26,7 @@ import java.util.concurrent.Future;
  *
  * @param mayBeReaped whether the keys are old enough for the reaping of their tombstones. A replica
  *     that received a tombstone meanwhile keeps it until its next comparison, so such an audit
- *     takes a tombstone for no record
+ *     takes a tombstone for no record (limit "Reaped tombstones")
  */
 record Auditor(Nodes nodes, List<Integer> members, HistoryFile history, boolean mayBeReaped) {
 

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 
 /**
  * The commands for many keys, during the faults of one round. They import and export a bucket, and
- * empty that of the previous round. A command that fails runs again at the next member. An export
- * that succeeds must have exactly the rows of its bucket.
+ * empty that of the previous round. A command that fails runs again at the next member (limit
+ * "Failed requests"). An export that succeeds must have exactly the rows of its bucket.
  */
 final class BulkWorkload implements AutoCloseable {
 

@@ -13,7 +13,10 @@ import java.util.TreeMap;
 /** Lets a consumer reach the end of its feed on a healed ring, and records the bucket. */
 record MirrorAuditor(FeedConsumer consumer, List<Integer> members, HistoryFile history) {
 
-  /** Longer than a lease. A missed change stays missed, so this time hides none. */
+  /**
+   * Limit "Late writes". It is longer than a lease. A missed change stays missed, so this time
+   * hides none.
+   */
   private static final Duration SETTLING = Duration.ofSeconds(10);
 
   /**

@@ -74,7 +74,7 @@ public final class DiskFaults {
 
   /**
    * A backup has the voter entry, but no permit. {@code restore} rejects one that may be older than
-   * a reaped delete; the directory then stays empty.
+   * a reaped delete; the directory then stays empty. Row "a delete" has the forced restore.
    */
   public void restore() {
     Optional<Copy> usable =
@@ -96,7 +96,7 @@ public final class DiskFaults {
 
   /**
    * Takes a copy, or installs one from before a tombstone was reaped. It does not install it while
-   * other nodes lack data: nodes with the only copy keep it, deleted or not.
+   * other nodes lack data: nodes with the only copy keep it, deleted or not (row "a delete").
    */
   void exchange() {
     if (copy.isEmpty()) backUp();
@@ -127,7 +127,7 @@ public final class DiskFaults {
 
   /**
    * Whether the node has left, and has missed a reap mark since. It sets its data aside as soon as
-   * it receives a ring that contains it again.
+   * it receives a ring that contains it again (limit "Former members").
    */
   public boolean isOutdatedOutsideRing() {
     return !machine.isParticipant()

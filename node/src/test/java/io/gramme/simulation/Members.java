@@ -101,7 +101,9 @@ public final class Members {
     return world.scenario.losesMajorities || keepsMajority();
   }
 
-  /** Whether the promise of consistent keys has ended: it needs a majority with all its votes. */
+  /**
+   * Row "a consistent write": the promise of consistent keys needs a majority with all its votes.
+   */
   public boolean haveLostMajority() {
     return hasLostMajority;
   }

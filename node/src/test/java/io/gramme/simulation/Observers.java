@@ -111,7 +111,7 @@ final class Observers implements Observer {
     for (Observer each : all) each.onCommit(before, next);
   }
 
-  /** No promise holds for a removed node. Only its effects on the ring count. */
+  /** Row "any write": no promise holds for a removed node. Only its effects on the ring count. */
   private List<Observer> of(Machine machine) {
     return machine.isRemoved() ? List.of() : all;
   }

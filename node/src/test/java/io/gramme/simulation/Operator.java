@@ -37,7 +37,10 @@ public final class Operator {
   private final Members members;
   private final RandomSource random;
 
-  /** These stored no partition, so their leave has not waited for their hints. The plan warns. */
+  /**
+   * Row "any write": these stored no partition, so their leave has not waited for their hints. The
+   * plan warns.
+   */
   private final Set<NodeId> leftWithoutTransfer = new HashSet<>();
 
   Operator(World world) {

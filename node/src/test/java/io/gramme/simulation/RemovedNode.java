@@ -18,7 +18,7 @@ record RemovedNode(Machine machine, World world) {
     world.timeline.after(world.random.below(MAX_ABSENT_MILLIS), this::comeBack);
   }
 
-  /** A member without the new ring would count the node toward its quorums. */
+  /** Row "any write": a member without the new ring would count the node toward its quorums. */
   private void comeBack() {
     if (world.members.inService().stream()
         .anyMatch(it -> it.ring().participants().contains(machine.id))) {

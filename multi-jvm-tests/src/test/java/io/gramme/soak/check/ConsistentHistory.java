@@ -18,7 +18,9 @@ import java.util.stream.Stream;
 /** All entries of one consistent key. No fault of a run excuses a result. */
 final class ConsistentHistory {
 
-  /** The nodes share one wall clock, but the history has a monotonic one. */
+  /**
+   * Limit "Ends of leases": the nodes share one wall clock, but the history has a monotonic one.
+   */
   static final long LEASE_TOLERANCE_MICROS = 250_000;
 
   /** Longer than each run, so that a lease may end at any time. */

@@ -57,8 +57,9 @@ record FeedHistory(
   }
 
   /**
-   * A feed does not withdraw a write that the ring itself loses. If another replica has any record
-   * of the key, its repair causes an event. With one replica, the consumer receives 410.
+   * Row "any write": a feed does not withdraw a write that the ring itself loses. If another
+   * replica has any record of the key, its repair causes an event. With one replica, the consumer
+   * receives 410.
    */
   private boolean isLostByRing(String key, MirrorAudit audit) {
     return feed.replicas() > 1
@@ -83,7 +84,10 @@ record FeedHistory(
     return Stream.empty();
   }
 
-  /** An audit ends with a complete page of a healed ring, after which no log counts as lost. */
+  /**
+   * Limit "Early 410". An audit ends with a complete page of a healed ring, after which no log
+   * counts as lost.
+   */
   private long possiblyLostLogs(Span page) {
     return faults.stream()
         .filter(fault -> !page.precedes(fault.span()) && losesLog(fault, page))

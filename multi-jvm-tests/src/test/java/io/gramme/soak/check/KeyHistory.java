@@ -43,7 +43,7 @@ record KeyHistory(Key key, List<Entry.OfKey> entries, List<Span> lostDisks) {
   /**
    * The violations in the values that a query shows for this key. They must be current if a read
    * with {@code pr} must be, or if the query follows an audit. A query is no snapshot, so it judges
-   * each value by itself while a write can still take effect.
+   * each value by itself while a write can still take effect (limit "Stale reads").
    */
   Stream<Violation> ofQuery(Exchange query, Content content) {
     Observation seen = observation(query.node(), query.span(), content);
@@ -55,7 +55,7 @@ record KeyHistory(Key key, List<Entry.OfKey> entries, List<Span> lostDisks) {
     return current.isAtRest() ? ofObservation(current) : ofEachValue(current);
   }
 
-  /** The violations in an event of a feed, which may be stale. */
+  /** The violations in an event of a feed, under the limit "Stale reads". */
   Stream<Violation> ofEvent(Exchange page, Content content) {
     return ofObservation(observation(page.node(), page.span(), content));
   }
@@ -79,7 +79,10 @@ record KeyHistory(Key key, List<Entry.OfKey> entries, List<Span> lostDisks) {
     return hasSiblings ? Stream.concat(shown, new ValueRules(query).neverReplaced()) : shown;
   }
 
-  /** After a lost disk, two primaries can both lack a write until the third has repaired them. */
+  /**
+   * Limits "Stale reads" and "Reads after a lost disk": two primaries can both lack a write until
+   * the third has repaired them.
+   */
   private Stream<Violation> ofRead(Read read) {
     Observation seen = observation(read.exchange().node(), read.span(), read.content());
     boolean isCurrent = key.quorum() == Key.Quorum.STRICT && !followsLostDisk(read.span());
@@ -135,7 +138,7 @@ record KeyHistory(Key key, List<Entry.OfKey> entries, List<Span> lostDisks) {
     return Observation.stale(key, node, span, content, all(Write.class).toList());
   }
 
-  /** Whether each acknowledged write is on two disks. */
+  /** Whether each acknowledged write is on two disks. The others are in the row "any write". */
   private boolean survivesLostDisk() {
     return key.replicas() > 1 && key.quorum() != Key.Quorum.ONE;
   }

@@ -43,6 +43,7 @@ record LastWriteRules(Observation read) {
     return read.required().stream().filter(other -> isOlder(write, other)).findFirst();
   }
 
+  /** Row "one of two concurrent writes", and limit "Late writes". */
   private static boolean isOlder(Write write, Write other) {
     long gapMicros = other.span().beginMicros() - write.span().endMicros();
     boolean isSameNode = write.exchange().node() == other.exchange().node();

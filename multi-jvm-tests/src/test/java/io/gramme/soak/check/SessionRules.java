@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 /**
  * The rules for one session, which is stored once and does not expire in a run. It never returns
  * after its end, and only a logout ends it. In a consistent type, every response counts as
- * evidence. In other types, a read during a fault may be stale, so only the audits do.
+ * evidence. In other types, a read during a fault may be stale, so only the audits do (limit "Stale
+ * reads").
  */
 record SessionRules(Key key, List<SessionStep> steps) {
 

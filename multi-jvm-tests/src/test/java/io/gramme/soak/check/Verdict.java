@@ -128,9 +128,10 @@ public final class Verdict {
     if (unaudited > 0) gaps.add(unaudited + " keys have no audit");
     long undecided = consistentKeys.stream().filter(ConsistentHistory::isUndecided).count();
     if (undecided > 0) gaps.add(undecided + " consistent keys have too many orders to judge them");
-    // No revisions order the commands of a Redis key, so a few keys exceed the limit of the search.
+    // Limit "Undecided keys": no revisions order the commands of a Redis key.
     if (3 * redisKeys.stream().filter(RedisHistory::isUndecided).count() > redisKeys.size())
       gaps.add("more than a third of the Redis keys have too many orders to judge them");
+    // Limit "Failed requests".
     if (2 * plainRequests().filter(Request::hasSucceeded).count() < plainRequests().count())
       gaps.add("fewer than half of the requests succeeded");
     for (Key.Kind kind : Key.Kind.ORDINARY) {

@@ -58,6 +58,7 @@ class BacklogSimulationTest {
     assertThat(lastSecond.get(WorkKind.TRANSFER)).isPositive();
   }
 
+  /** Limit "Transfers yield". */
   @Test
   void latencyOfAnotherCauseStarvesNoWork() {
     var random = new SplittableRandom(1);

@@ -22,8 +22,8 @@ import java.util.stream.IntStream;
  * results must be linearizable. After the last fault, the ring must settle, all replicas must vote,
  * and each key must accept an update.
  *
- * <p>The promise ends when a majority of replicas may have lost its votes. The results until then
- * are still judged.
+ * <p>The promise ends when a majority of replicas may have lost its votes (row "a consistent
+ * write"). The results until then are still judged.
  */
 public final class ConsistentClients implements Clients {
 
@@ -141,6 +141,7 @@ public final class ConsistentClients implements Clients {
 
   @Override
   public Optional<String> violation() {
+    // Row "the rest of a TTL".
     long clocks = world.scenario.clockDifferenceMillis();
     return histories.stream()
         .flatMap(it -> Linearizability.violation(it, clocks).stream())

@@ -4,14 +4,10 @@ import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Key;
 import io.gramme.core.ring.Ring;
-import io.gramme.request.coordination.ReadOptions;
-import io.gramme.simulation.Event;
-import io.gramme.simulation.KeyValue;
 import io.gramme.simulation.Machine;
 import io.gramme.simulation.Messages;
 import io.gramme.simulation.ViolationException;
 import io.gramme.simulation.World;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
@@ -20,9 +16,6 @@ final class Content {
 
   /** The time without faults in which the replicas must become equal. */
   static final long RECOVERY_MILLIS = 240_000;
-
-  /** The time after which anti-entropy has compared all replicas. */
-  private static final long REPAIR_MILLIS = 60_000;
 
   private final World world;
   private final FeedScenario feed;
@@ -35,29 +28,12 @@ final class Content {
   }
 
   void awaitEqualReplicas() {
-    long readsFromMillis = world.now() + REPAIR_MILLIS;
     try {
-      world.await(
-          RECOVERY_MILLIS,
-          "the replicas do not become equal",
-          () -> {
-            if (world.now() > readsFromMillis) fillNewReplicas();
-            return areReplicasEqual();
-          });
+      world.await(RECOVERY_MILLIS, "the replicas do not become equal", this::areReplicasEqual);
     } catch (ViolationException e) {
       world.members.participants().forEach(machine -> world.note(() -> textOf(machine)));
       throw e;
     }
-  }
-
-  /**
-   * If {@code n_val} rises while a partition moves, a replica may lack keys until they are read.
-   */
-  private void fillNewReplicas() {
-    if (!world.hasHappened(Event.CHANGES_OF_N_VAL)) return;
-    Key key = world.random.any(keys);
-    ReadOptions options = ReadOptions.defaults(Duration.ofSeconds(1));
-    world.members.anyParticipant().deliver(it -> new KeyValue(it).get(key, options, any -> {}));
   }
 
   private String textOf(Machine machine) {

@@ -195,6 +195,7 @@ final class FeedConsumer {
     stored = Optional.empty();
   }
 
+  /** Limit "Early 410". */
   private boolean isJustified(Gone gone, Proof proof) {
     long ageMillis = world.now() - proof.sinceMillis() + world.scenario.clockDifferenceMillis();
     long earlierMillis =

@@ -13,7 +13,7 @@ import java.util.Set;
 
 /**
  * The keys of which a fault has taken the last copy of a write. A feed does not withdraw such a
- * write, so its promise ends for these keys.
+ * write, so its promise ends for these keys (row "any write").
  */
 final class LostWrites implements Observer {
 

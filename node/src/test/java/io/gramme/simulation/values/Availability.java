@@ -21,6 +21,9 @@ import java.util.List;
  * a joint partition lacks nodes for one of its two quorums. A leaving node does not count for a
  * partition that has settled, nor as a fallback at the end of its leave, and a node with an
  * outdated disk for none.
+ *
+ * <p>These are the limits "Quiet periods", "Outdated rings", "Moving partitions" and "Former
+ * members".
  */
 final class Availability {
 
@@ -41,6 +44,7 @@ final class Availability {
   /** Whether a write that arrives now must succeed if no fault follows. */
   boolean mustAccept(Item item, Machine asked) {
     boolean isQuiet = world.now() >= disturbances.lastChangeMillis() + NOTICED_MILLIS;
+    // Limit "No fallbacks".
     boolean isPromised = !item.settings().isStrict() && world.scenario.hasRoomForHints();
     boolean mustAccept =
         isQuiet && isPromised && asked.isAwake() && asked.isParticipant() && canReach(item, asked);
@@ -61,7 +65,10 @@ final class Availability {
           item.key(), "I3: a write fails although W nodes are reachable: " + what);
   }
 
-  /** Whether a replica may have rejected a request for its ring. The client then repeats it. */
+  /**
+   * Limit "Outdated rings": a replica may have rejected a request for its ring. The client then
+   * repeats it.
+   */
   boolean isFenced(Item item, Ring ofRequest, Refusal why) {
     return why instanceof Refusal.RingChanged
         && ofRequest.stamp(item.partition()) < world.members.latestRing().stamp(item.partition());
@@ -93,6 +100,7 @@ final class Availability {
   /** A read was rejected. The parameters are those of {@link #onRefused}. */
   void onReadRefused(Item item, boolean wasRequired, long sinceMillis, Refusal why) {
     if (why instanceof Refusal.RingChanged) world.count(ValueEvent.FENCED_READS, 1);
+    // Limits "Outdated rings" and "Unverified replicas".
     boolean isShort =
         why instanceof Refusal.Unsatisfied unsatisfied && unsatisfied.unverified().isEmpty();
     if (wasRequired && isShort && disturbances.lastHarmMillis() <= sinceMillis)
@@ -148,6 +156,7 @@ final class Availability {
 
   /** A query has failed. The parameters are those of {@link #onRefused}. */
   void onQueryRefused(Item item, boolean wasRequired, long sinceMillis, String why) {
+    // Limit "Unverified replicas" also covers an index that is being built.
     if (wasRequired && isUnharmedSince(sinceMillis) && lastDeclarationMillis < sinceMillis)
       throw new ViolationException(
           item.key(), "I9: a query fails although all replicas respond: " + why);
@@ -191,7 +200,10 @@ final class Availability {
         && (it.latePerMille() == 0 || it.lateMillis() < Client.TIMEOUT.toMillis());
   }
 
-  /** An old replica is no fallback for a new one, nor a new one for an old one. */
+  /**
+   * Limit "Moving partitions": an old replica is no fallback for a new one, nor a new one for an
+   * old one.
+   */
   private static boolean hasNodesForBothGroups(Item item, Machine asked, List<Machine> island) {
     ReplicaSet replicas =
         ReplicaSet.of(
@@ -215,7 +227,7 @@ final class Availability {
     return machine.hardware.isGood() && !machine.isDamaged();
   }
 
-  /** Whether the client exceeded a limit, or must read the key again. */
+  /** Limit "Refusals for the client": it has exceeded a limit, or must read the key again. */
   static boolean isOfTheClient(Refusal why) {
     return why instanceof Refusal.TooManySiblings
         || why instanceof Refusal.ObjectTooLarge

@@ -205,9 +205,10 @@ final class Client {
       remember(item, siblings, found.context());
     }
     note(item, "reads", history.numbersOf(siblings));
+    // Limits "Reads after a lost disk" and "Changes of n_val".
     boolean isComparable = siblings.isEmpty() || health.isUnchangedUntil(cluster.healthOf(item));
     boolean isPromised =
-        item.settings().guaranteesReadYourWrites() && !cluster.scenario.changesReplicas();
+        item.settings().guaranteesReadYourWrites() && !cluster.hasChangedReplicas(item);
     if (!isPromised || !isComparable) return;
     history.checkFresh(siblings, siblings.isEmpty() ? Events.NONE : knownOf(item).seen(), earlier);
     cluster.count(item, 1, ValueEvent.FRESH_READS, ValueEvent.FRESH_READS_DURING_MOVES);

@@ -167,7 +167,8 @@ final class ClientWrite {
 
   /**
    * A version is later than its context. A node names that time only to a first attempt. If that
-   * attempt has no response, only the clocks order this write and the client's next.
+   * attempt has no response, only the clocks order this write and the client's next (row "one of
+   * two concurrent writes").
    */
   private void end() {
     boolean hasOwnTime =

@@ -1,6 +1,7 @@
 package io.gramme.simulation.values;
 
 import io.gramme.core.causality.WriteIdentity;
+import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.quorum.Quorum;
@@ -13,6 +14,7 @@ import io.gramme.simulation.PlantedFault;
 import io.gramme.simulation.World;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +34,8 @@ final class Cluster {
 
   /** The number of faults after which a replica has lacked synced writes. */
   private int diskLosses;
+
+  private final Set<Bucket> withChangedReplicas = new HashSet<>();
 
   Cluster(World world, ValueScenario scenario) {
     this.world = world;
@@ -60,6 +64,15 @@ final class Cluster {
     for (Machine machine : participants())
       count = Math.max(count, machine.record(item.key()).policy().replicas());
     return count;
+  }
+
+  void onChangeOfReplicas(Item item) {
+    withChangedReplicas.add(item.key().bucket());
+  }
+
+  /** Whether an operator has changed the {@code n_val} of a key's bucket so far. */
+  boolean hasChangedReplicas(Item item) {
+    return withChangedReplicas.contains(item.key().bucket());
   }
 
   /** The old and the new replicas of a key in the latest ring. */

@@ -59,10 +59,10 @@ final class Declarer {
         });
   }
 
-  /** Checks the healed ring. A node that has gone may have taken its change with it. */
+  /** Checks the healed ring. Row "any write": a removed node can take its change with it. */
   void check() {
     for (Declared each : lasting)
-      if (world.members.inService().contains(each.at())
+      if (!each.at().isRemoved()
           && !world
               .members
               .latestCatalog()

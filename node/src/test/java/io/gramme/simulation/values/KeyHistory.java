@@ -30,7 +30,10 @@ final class KeyHistory {
       Comparator.comparing(Version::time).thenComparing(Version::dot);
 
   private final Item item;
+
+  /** False under the limit "Pruned vectors". */
   private final boolean vectorsNameEverything;
+
   private final TrueHistory history = new TrueHistory();
   private final RequestHistory requests;
   private final Optional<UpdateHistory> updates;
@@ -45,10 +48,13 @@ final class KeyHistory {
   /** The writes that were acknowledged with a sync, and whose disks all survive. */
   private Events durable = Events.NONE;
 
-  /** The writes whose last safe copy a fault has taken. */
+  /** The writes whose last safe copy a fault has taken: row "any write". */
   private Events endangered = Events.NONE;
 
-  /** The writes that no replica had after the loss of a disk, so that a quorum may lack them. */
+  /**
+   * The writes that no replica had after the loss of a disk, so that a quorum may lack them: limit
+   * "Reads after a lost disk".
+   */
   private Events withoutQuorum = Events.NONE;
 
   private final Map<NodeId, Long> lastLossMillis = new HashMap<>();
@@ -182,6 +188,7 @@ final class KeyHistory {
         coveredBy(written.siblings()).and(known(written.siblings(), written.context().seen()));
     for (int copy : requests.copiesOf(Events.NONE.and(request.number()), returned).toArray()) {
       if (!isStored(copy, durability, count, syncedCount)) continue;
+      // Row "any write".
       if (!held.contains(copy)) return;
       acknowledged = acknowledged.and(copy);
       if ((durability == Durability.SYNC || syncedCount > 0) && !onLostDisks.contains(copy))
@@ -191,9 +198,11 @@ final class KeyHistory {
     // With last-write-wins, two deletes with the same time are one version.
     boolean isSameDelete =
         !item.settings().keepsSiblings() && request.isDelete() && written.siblings().isDeleted();
-    if (isSameDelete && !requests.isApplied(request)) return;
+
     // A late copy can create a tombstone of its own after another copy has found an equal one.
-    if (isSameDelete && requests.hasCopyAt(request, written.siblings().latestTime())) {
+    if (isSameDelete
+        && (!requests.isApplied(request)
+            || requests.hasCopyAt(request, written.siblings().latestTime()))) {
       for (int equal : numbersOf(written.siblings()).toArray())
         if (isStored(equal, durability, count, syncedCount)) return;
     }
@@ -214,6 +223,7 @@ final class KeyHistory {
   Events coveredBy(Siblings siblings) {
     Events covered = history.knownThrough(history.numbersOf(siblings));
     if (item.settings().keepsSiblings() || siblings.isEmpty()) return covered;
+    // Row "one of two concurrent writes".
     Version newest = siblings.newest().versions().get(0);
     List<Version> all = history.versions();
     BitSet discarded = new BitSet();

@@ -77,7 +77,8 @@ final class Oracle {
     Siblings siblings = copy.record().siblings();
     history.stored(at.id, siblings, durability);
     if (durability == Durability.SYNC && !copy.isHint()) history.syncedByReplica(siblings);
-    // A clock that is ahead may take a value for expired, but not by this much.
+    // Row "the rest of a TTL": a clock that is ahead may take a value for expired, but not by this
+    // much.
     if (durability == Durability.OS)
       history.checkNotExpiredEarly(siblings, world.trueMillis() + MAX_WRONG_MILLIS);
   }
@@ -120,7 +121,7 @@ final class Oracle {
     else if (loss == Loss.POWER_LOSS) promises.forEach(it -> it.onLoss(machine));
   }
 
-  /** The promise for a write ends if the fault has taken its last safe copy. */
+  /** Row "any write": the promise for a write ends if the fault has taken its last safe copy. */
   void afterLoss(Machine machine, Loss loss) {
     BeforeLoss before = losing.remove(machine.id);
     if (before == null) return;
@@ -144,7 +145,8 @@ final class Oracle {
 
   /**
    * The writes that must reach all replicas although a machine has lost data. A hint or a former
-   * replica may delete its copy as soon as that machine has confirmed it.
+   * replica may delete its copy as soon as that machine has confirmed it (limit "Handed-over
+   * copies").
    */
   private Events safe(KeyHistory history, Machine loser, Ring ring) {
     Item item = history.item();
@@ -185,7 +187,7 @@ final class Oracle {
    * Checks a tombstone before it is reaped. Each of its primaries must have synced it during the
    * reap round. No member may have a version that the tombstone supersedes, nor get one back after
    * a power failure, nor have one as a hint. A former member whose new join is committed counts
-   * only when it has received that ring, unless its reap mark is current.
+   * only when it has received that ring, unless its reap mark is current (limit "Former members").
    *
    * @param ring the ring of the reaper
    * @param sinceMillis when the reaper asked for the confirmations

@@ -16,7 +16,8 @@ import java.util.stream.IntStream;
  * While the partition is joint, the old and the new replicas each need one.
  *
  * <p>A quorum outlasts one new disk, because that replica must not count until the others have
- * filled it. It does not outlast a second one meanwhile, a power failure or an old disk.
+ * filled it. It does not outlast a second one meanwhile, a power failure or an old disk (limit
+ * "Reads after a lost disk").
  */
 final class QueryPromise {
 
@@ -79,7 +80,7 @@ final class QueryPromise {
     return required;
   }
 
-  /** With pruned vectors, a removed value can stay as a sibling. */
+  /** Limit "Pruned vectors": a removed value can stay as a sibling. */
   private void checkFound(int term, Events possible, Events stored, List<Events> removed) {
     if (possible.isEmpty()) throw broken("returns the term " + term + ", which no value has");
     if (item.settings().keepsSiblings() && !cluster.world.scenario.vectorsNameEverything()) return;

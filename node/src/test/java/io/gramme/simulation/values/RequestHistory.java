@@ -21,7 +21,7 @@ import java.util.Map;
  */
 final class RequestHistory {
 
-  /** The limit of decision 0041. */
+  /** Limit "Displaced marks". */
   private static final int MARKS_OF_VALUE = 32;
 
   private record Copy(ClientRequest request, Version version) {}

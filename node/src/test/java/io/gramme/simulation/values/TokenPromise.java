@@ -114,6 +114,8 @@ final class TokenPromise {
     client.note(item, "is refused the read:", why);
     if (!(why instanceof Refusal.TokenUnsatisfied)) return;
     cluster.world.count(ValueEvent.REFUSED_TOKENS, 1);
+    // Limit "Changes of n_val".
+    if (cluster.hasChangedReplicas(item)) return;
     if (wasRequired && cluster.availability.isUnharmedSince(sentMillis))
       throw history.broken("I10: a read fails although the primaries have its writes: " + why);
   }
@@ -151,14 +153,14 @@ final class TokenPromise {
       cluster.world.count(ValueEvent.TOKENS_AFTER_REAPING, 1);
   }
 
+  /** Limit "Old tokens". */
   private boolean isExcused(Result result) {
     List<NodeId> nodes = new ArrayList<>(result.sources());
     cluster.replicasOf(item).forEach(it -> nodes.add(it.id));
     boolean mayBeLost =
         nodes.stream().anyMatch(node -> history.hasLostSince(node, result.sinceMillis()));
     boolean hasMoved = cluster.world.disturbances.lastRingChangeMillis() >= result.sinceMillis();
-    return (mayBeLost || hasMoved || cluster.scenario.changesReplicas())
-        && hasOld(result.versions());
+    return (mayBeLost || hasMoved || cluster.hasChangedReplicas(item)) && hasOld(result.versions());
   }
 
   private boolean hasOld(Events versions) {
@@ -186,10 +188,12 @@ final class TokenPromise {
     return areOld && cluster.availability.respondsPromptly();
   }
 
-  /** Whether the primaries can show the versions: a pruned vector or a reaping leaves no trace. */
+  /**
+   * Whether the primaries can show the versions. A reaping leaves no trace, nor do "Pruned
+   * vectors".
+   */
   private boolean areOnPrimaries() {
-    if (!cluster.world.scenario.vectorsNameEverything() || cluster.scenario.changesReplicas())
-      return false;
+    if (!cluster.world.scenario.vectorsNameEverything()) return false;
     List<NodeId> primaries =
         cluster
             .world
@@ -206,7 +210,7 @@ final class TokenPromise {
     read(client.anyMachine(), () -> true, outcome -> hasEnded = isAllowedAtTheEnd(outcome));
   }
 
-  /** Unverified replicas fail a read without a token too. */
+  /** Limit "Unverified replicas": they fail a read without a token too. */
   private static boolean isAllowedAtTheEnd(ReadOutcome outcome) {
     return !(outcome instanceof ReadOutcome.Refused refused)
         || refused.why() instanceof Refusal.Unsatisfied why && !why.unverified().isEmpty();

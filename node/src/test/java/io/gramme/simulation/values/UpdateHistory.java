@@ -91,7 +91,10 @@ final class UpdateHistory {
         : Optional.of(path + " \"" + shown.get() + "\", which a later request removed or replaced");
   }
 
-  /** An assignment replaces the texts at its replica, also if a remove sees only another copy. */
+  /**
+   * Row "one of two concurrent writes": an assignment replaces the texts at its replica, also if a
+   * remove sees only another copy.
+   */
   private boolean isReassigned(ClientRequest put, List<String> path, List<Dot> known) {
     if (updateOf(put).puts().get(path).isEmpty()) return false;
     return known.stream()

@@ -107,6 +107,7 @@ public final class ValueClients implements Clients {
     int replicas =
         random.chance(400) ? item.settings().replicas() : random.between(1, scenario.maxReplicas());
     world.count(Event.CHANGES_OF_N_VAL, machine.id);
+    cluster.onChangeOfReplicas(item);
     world.operator.set(machine, item.key().bucket(), "n_val", replicas);
     if (random.chance(500))
       world.timeline.after(
