@@ -148,11 +148,11 @@ final class ActorFactory {
             verified,
             fences,
             voters,
-            this::stored));
+            this::onRecordChanged));
   }
 
-  private void stored(int partition, Key key, int replicas) {
-    lateRecords.stored(partition, key, replicas);
+  private void onRecordChanged(int partition, Key key, int replicas) {
+    lateRecords.changed(partition, key, replicas);
     dependencies.view().watchedKeys().stored(key);
   }
 

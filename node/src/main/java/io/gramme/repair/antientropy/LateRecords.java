@@ -15,7 +15,9 @@ import java.util.function.Supplier;
 
 /**
  * Collects the records that this node stores with fewer replicas than their bucket has. Their
- * senders used the former {@code n_val}, so the new replicas may lack them.
+ * senders used the former {@code n_val}, so the new replicas may lack them. It also collects such
+ * records when a cleanup deletes them: they kept their count because all replicas had them, and
+ * this node may be one of the new ones.
  *
  * <p>No record escapes: one that is stored before the catalog changes is part of the comparisons
  * that the change begins. The size is limited by the partitions and the entries of the catalog.
@@ -38,7 +40,7 @@ public final class LateRecords implements RecordListener {
   }
 
   @Override
-  public void stored(int partition, Key key, int replicas) {
+  public void changed(int partition, Key key, int replicas) {
     Bucket bucket = key.bucket();
     Optional<BucketCatalog> known = catalog.get();
     if (known.isEmpty() || replicas >= known.get().replicasOf(bucket)) return;

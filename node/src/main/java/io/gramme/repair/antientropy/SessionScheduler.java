@@ -354,6 +354,9 @@ public final class SessionScheduler {
     List<NodeId> replicaNodes = ring.replicaNodes(partition, maxReplicas);
     boolean isFirst =
         here < there || here == there && replicaNodes.indexOf(self) < replicaNodes.indexOf(peer);
+    // The last thorough session has skipped the buckets for which this pair has only now become
+    // primaries.
+    if (Math.max(here, there) + 1 < state.minReplicas()) onLateRecord(partition);
     state.updateRanks(here, there, isFirst && !incoming.contains(partition));
   }
 

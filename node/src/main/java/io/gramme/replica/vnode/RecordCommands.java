@@ -196,7 +196,7 @@ final class RecordCommands {
     public void stored() {
       responder.delayedSince(startNanos);
       int replicas = change.record().policy().replicas();
-      dependencies.records().stored(command.partition(), key, replicas);
+      dependencies.records().changed(command.partition(), key, replicas);
       responder.respond(command, done.apply(change.record()));
     }
 

@@ -18,7 +18,9 @@ import io.gramme.replica.vnode.protocol.TransferProtocol.RecordsCleanedUp;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import io.gramme.storage.records.Store;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
@@ -154,20 +156,24 @@ final class Removals {
    * records. The next cleanup would send them to the replicas.
    */
   void onCleanUpRecords(CleanUpRecords cleanUp) {
+    Map<Key, Integer> replicas = new HashMap<>();
     var group =
         new WriteGroup(
-            deleted ->
-                afterSync(
-                    cleanUp,
-                    deleted.size(),
-                    () ->
-                        responder.respond(
-                            cleanUp,
-                            new RecordsCleanedUp(cleanUp.request(), node.id(), deleted.size()))));
+            deleted -> {
+              for (LeafEntry entry : deleted)
+                dependencies
+                    .records()
+                    .changed(cleanUp.partition(), entry.key(), replicas.get(entry.key()));
+              var done = new RecordsCleanedUp(cleanUp.request(), node.id(), deleted.size());
+              afterSync(cleanUp, deleted.size(), () -> responder.respond(cleanUp, done));
+            });
     forEachMatching(
         cleanUp,
         cleanUp.entries(),
-        (entry, record) -> voter(cleanUp).cleanUp(entry.key(), record, group.addWrite(entry)),
+        (entry, record) -> {
+          replicas.put(entry.key(), record.policy().replicas());
+          voter(cleanUp).cleanUp(entry.key(), record, group.addWrite(entry));
+        },
         group);
   }
 

@@ -177,7 +177,7 @@ public final class Vnode extends AbstractBehavior<Command> {
 
   private void onVoted(VoteCommand command, Reply reply) {
     if (command instanceof Accept accept && reply instanceof Stored)
-      dependencies.records().stored(accept.partition(), accept.key(), accept.replicas());
+      dependencies.records().changed(accept.partition(), accept.key(), accept.replicas());
     responder.respond(command, reply);
   }
 
