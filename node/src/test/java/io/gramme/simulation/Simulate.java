@@ -51,7 +51,7 @@ final class Simulate {
       field too early, or shows one too long.
 
       "latency" simulates five members, of which none, one, two or all are slow, with the same options.
-      Exits with 1 if one slow member delays requests of the others, or after a storm of copies or hints.
+      Exits with 1 if a request fails or is too slow, or after a storm of copies or hints.
       """;
 
   private final List<String> arguments;
