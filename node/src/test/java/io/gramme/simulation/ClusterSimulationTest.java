@@ -172,8 +172,8 @@ class ClusterSimulationTest {
       value = {
         "1 | shows request .* twice",
         "22 | shows request .*, which a later one has seen and replaced",
-        "93 | wins over request .*, which has seen it",
-        "149 | shows .[xyz]. .*, which a later request removed or replaced"
+        "110 | wins over request .*, which has seen it",
+        "280 | shows .[xyz]. .*, which a later request removed or replaced"
       })
   void detectsEachEffectOfUnrelatedCopies(long firstSeed, String violation) {
     assertDetected(
