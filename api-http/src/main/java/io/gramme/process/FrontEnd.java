@@ -116,6 +116,7 @@ record FrontEnd(
       // A node that is ready over HTTP serves all its ports.
       openBinaryPorts(node, settings, shared);
       openHttp(node, settings, shared);
+      node.onPortsOpen();
     } catch (CompletionException | SettingRefusedException e) {
       node.stop();
       node.whenEnded().toCompletableFuture().join();

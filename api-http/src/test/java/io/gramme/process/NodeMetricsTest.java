@@ -87,7 +87,7 @@ class NodeMetricsTest {
   @Test
   void returnsTheClockSkewAfterAProbe() throws Exception {
     node.ringProbe()
-        .probe(node.address(), new NodeId("bob"))
+        .probe(node.address(), new NodeId("bob"), any -> true)
         .toCompletableFuture()
         .get(60, TimeUnit.SECONDS);
     Exposition shown = shown();

@@ -370,7 +370,8 @@ final class ActorFactory {
             reply -> {
               disk.checkStart(reply.earlierStart(), reply.syncMark());
               votingGate.onStartChecked(reply.from());
-            }));
+            },
+            disk::exceedStart));
   }
 
   Behavior<SyncMarkWriter.Command> syncMarkWriter() {

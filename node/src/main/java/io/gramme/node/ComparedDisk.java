@@ -155,6 +155,21 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
     }
   }
 
+  /**
+   * Restarts the node with a start count above one that its ring knows. It does nothing while the
+   * ports open, which would fail without actors. May block briefly, like {@link #checkStart}.
+   */
+  void exceedStart(long knownStart) {
+    try {
+      if (isCopied || !view.arePortsOpen() || !directory.exceedStart(knownStart)) return;
+      isCopied = true;
+      hints.onHintsCopied();
+      restart.run();
+    } catch (StorageFailedException e) {
+      LOG.error("Cannot raise the start count, so the ring rejects this node: {}", e.getMessage());
+    }
+  }
+
   @Override
   public void setAside(String reason) {
     LOG.error("The data of this node is outdated: {}. The node sets it aside and restarts", reason);

@@ -43,7 +43,8 @@ final class NetworkFaults {
 
   /** A probe that receives no answer from blocked peers. */
   PeerProbe over(PeerProbe probe) {
-    return (endpoint, asker) -> isBlocked(endpoint) ? noAnswer() : probe.probe(endpoint, asker);
+    return (endpoint, asker, isPeer) ->
+        isBlocked(endpoint) ? noAnswer() : probe.probe(endpoint, asker, isPeer);
   }
 
   private boolean isBlocked(String endpoint) {

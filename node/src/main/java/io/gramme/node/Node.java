@@ -242,6 +242,11 @@ public final class Node {
     services.changeLatencyTarget(settings.admission().latencyTarget());
   }
 
+  /** The process has opened all ports of this node. */
+  public void onPortsOpen() {
+    view.publishPortsOpen();
+  }
+
   /** Stops the actors. */
   public void stop() {
     system.terminate();

@@ -59,6 +59,7 @@ public final class NodeView {
   private volatile ProbeAnswer self;
   private volatile boolean isSettled;
   private volatile boolean isRestarting;
+  private volatile boolean arePortsOpen;
   private volatile boolean isNewRing;
   private volatile AntiEntropyView antiEntropy = AntiEntropyView.NONE;
   private volatile Optional<Set<Integer>> withoutVote = Optional.empty();
@@ -240,6 +241,14 @@ public final class NodeView {
 
   public void publishSelf(ProbeAnswer now) {
     self = now;
+  }
+
+  public void publishPortsOpen() {
+    arePortsOpen = true;
+  }
+
+  public boolean arePortsOpen() {
+    return arePortsOpen;
   }
 
   public void publishRestarting() {

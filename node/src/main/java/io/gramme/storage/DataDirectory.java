@@ -250,6 +250,15 @@ public final class DataDirectory implements AutoCloseable {
     return state.repairIfCopied(knownStart, knownMark);
   }
 
+  /**
+   * Makes the count of the next start exceed one that the ring knows, and requests a full repair.
+   *
+   * @return whether that is possible; then the node restarts
+   */
+  public boolean exceedStart(long knownStart) {
+    return state.exceedStart(knownStart);
+  }
+
   /** See {@link LostDataFile#millis}. */
   public long lostDataMillis() {
     return state.lostDataMillis();

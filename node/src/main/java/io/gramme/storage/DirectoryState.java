@@ -70,6 +70,10 @@ final class DirectoryState implements DamageReporter {
   private final LostDataFile lostData;
   private final Database.Past past;
   private final int previousStart;
+
+  /** The count of the {@link KnownStartFile} at this start; 0 without one. */
+  private final int exceededStart;
+
   private final IndexSeries indexSeries;
   private volatile boolean isEmptied;
   private volatile boolean isRestored;
@@ -93,6 +97,7 @@ final class DirectoryState implements DamageReporter {
         before.isEmpty() ? ReapMarkFile.create(root, ReapMark.NEW) : ReapMarkFile.read(root);
     this.past = before.map(DirectoryState::past).orElse(Database.Past.NEW);
     this.previousStart = before.map(Identity::startCount).orElse(0);
+    this.exceededStart = new KnownStartFile(root).read();
     LongSupplier newId = () -> DirectoryMarks.newId(randomness);
     var identity =
         new Identity(
@@ -109,6 +114,7 @@ final class DirectoryState implements DamageReporter {
     Optional<Loss> loss = lossSince(before, start, database);
     if (loss.isPresent()) marks.apply(loss.get(), aside.orElse(repairReason(before, start)));
     marks.writeIdentity();
+    new KnownStartFile(root).delete();
     if (aside.isPresent()) outdated.finish();
     this.isEmptied = areEmptied(marks.repairs());
     this.isRestored = areRestored(marks.repairs());
@@ -176,11 +182,16 @@ final class DirectoryState implements DamageReporter {
    * Peers compare start counts, so the count of an emptied directory exceeds all earlier ones of
    * the node.
    */
-  private static int startCount(
-      Optional<Identity> recorded, Optional<Identity> before, Start start) {
-    int next = recorded.map(Identity::startCount).map(count -> count + 1).orElse(1);
-    int behind = Math.max(0, start.firstStart() - next);
-    return next + (before.isPresent() ? behind / FirstStart.PORTS * FirstStart.PORTS : behind);
+  private int startCount(Optional<Identity> recorded, Optional<Identity> before, Start start) {
+    int previous = recorded.map(Identity::startCount).orElse(0);
+    // The step to the next port can stay below the minimum.
+    int minimum =
+        exceededStart > 0
+            ? Math.max(start.firstStart(), exceededStart + FirstStart.PORTS)
+            : start.firstStart();
+    return before.isPresent()
+        ? FirstStart.countAfter(previous, minimum)
+        : Math.max(previous + 1, minimum);
   }
 
   private static boolean areEmptied(PendingRepairs repairs) throws IOException {
@@ -319,7 +330,11 @@ final class DirectoryState implements DamageReporter {
    */
   synchronized boolean repairIfCopied(long knownStart, long knownMark) {
     lostData.onKnownStart(knownStart);
-    boolean isOurs = knownStart <= previousStart || knownStart >= identity().startCount();
+    // The previous start has already requested the repair for the start that this one exceeds.
+    if (knownStart > previousStart && knownStart <= exceededStart) lostData.record();
+    boolean isOurs =
+        knownStart <= Math.max(previousStart, exceededStart)
+            || knownStart >= identity().startCount();
     if (previousStart == 0 || isOurs && !syncMarks.lacks(knownMark)) return false;
     String reason = isOurs ? SNAPSHOT : String.format(COPIED, knownStart);
     LOG.error("{}: {}", root, reason);
@@ -328,6 +343,30 @@ final class DirectoryState implements DamageReporter {
     try {
       // Otherwise the next start would count as a snapshot again.
       syncMarks.raise();
+    } catch (IOException e) {
+      throw new StorageFailedException("writing " + root + ": " + e.getMessage(), e);
+    }
+    return true;
+  }
+
+  /**
+   * Makes the count of the next start exceed one that the ring knows. That start did not use this
+   * data, so no dot may continue from it, and a full repair is pending.
+   *
+   * @return false if no count can exceed it
+   */
+  synchronized boolean exceedStart(long knownStart) {
+    if (knownStart > KnownStartFile.MAX_COUNT) return false;
+    int count = identity().startCount();
+    LOG.warn(
+        "The ring knows start {} of this node, and this is start {}. A clock is or was wrong, or"
+            + " another process has started with this id. Restarting with a higher count",
+        knownStart,
+        count);
+    // A start has one reason, and that of an empty or restored directory must stay.
+    apply(Loss.OLDER_COPY, repairReasons().getOrDefault(count, String.format(COPIED, knownStart)));
+    try {
+      new KnownStartFile(root).write((int) knownStart);
     } catch (IOException e) {
       throw new StorageFailedException("writing " + root + ": " + e.getMessage(), e);
     }

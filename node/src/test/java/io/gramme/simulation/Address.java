@@ -43,10 +43,10 @@ final class Address {
     seeds = world.members.inService().stream().map(it -> it.address.http).toList();
   }
 
-  /** Whether a probe reaches a peer. It identifies the peer by its response, at any address. */
+  /** Whether a probe reaches a peer. A response from the address of another node does not count. */
   boolean finds(Machine peer) {
     if (!machine.isJoinedTo(peer)) return false;
-    return !world.hasHappened(Event.MOVED_NODES) || book().addresses().contains(peer.address.http);
+    return !world.hasHappened(Event.MOVED_NODES) || book().isAt(peer.id, peer.address.http);
   }
 
   /** Exchanges addresses with the peers that have responded, and asks one seed for the others. */

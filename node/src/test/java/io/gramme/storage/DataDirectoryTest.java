@@ -158,6 +158,49 @@ class DataDirectoryTest {
     }
   }
 
+  @Test
+  void detectsCopyAlsoAfterStartWithClockFarAhead() {
+    startedAt(1_500_000_000, data).close();
+    Path copy = scratch.copyOf(data, "copy");
+    int since;
+    try (DataDirectory original = startedAt(200, data)) {
+      since = original.startCount();
+    }
+    try (DataDirectory copied = startedAt(300, copy)) {
+      assertThat(copied.startCount() % 16).as("the next port").isEqualTo(1);
+      assertThat(copied.repairIfCopied(since, 0)).isTrue();
+    }
+  }
+
+  @Test
+  void newDirectoryExceedsKnownStartAndStaysEmptied() {
+    try (DataDirectory first = startedAt(100, data)) {
+      assertThat(first.exceedStart(Integer.MAX_VALUE)).isFalse();
+      assertThat(first.exceedStart(9_000)).isTrue();
+    }
+    try (DataDirectory second = startedAt(101, data)) {
+      assertThat(second.startCount()).isBetween(9_001, 9_016);
+      assertThat(second.isEmptied()).isTrue();
+      assertThat(second.repairIfCopied(9_000, 0)).as("a further restart").isFalse();
+      assertThat(second.lostDataMillis()).isPositive();
+    }
+    assertThat(data.resolve("known-start")).doesNotExist();
+  }
+
+  @Test
+  void copyThatExceedsKnownStartContinuesNoDot() {
+    long incarnation;
+    try (DataDirectory copy = startedAt(100, data)) {
+      copy.completeRepair(100);
+      incarnation = copy.incarnation();
+      copy.exceedStart(9_000);
+    }
+    try (DataDirectory restarted = startedAt(101, data)) {
+      assertThat(restarted.incarnation()).isNotEqualTo(incarnation);
+      assertThat(restarted.pendingRepairs()).containsExactly(100);
+    }
+  }
+
   private static DataDirectory startedAt(int count, Path root) {
     return DataDirectory.open(
         root, Optional.of(new NodeId("ann")), count, SETTINGS, new SplittableRandom()::nextLong);

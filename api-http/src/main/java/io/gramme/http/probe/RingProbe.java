@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.AddressFromURIString;
 
 /**
@@ -17,19 +18,20 @@ import org.apache.pekko.actor.AddressFromURIString;
  *
  * @param http the HTTP client
  * @param clocks receives the time of each peer
- * @param versions receives each response
+ * @param versions receives each response of a peer
  */
 public record RingProbe(HttpPeerProbe http, PeerClocks clocks, PeerVersions versions)
     implements PeerProbe {
 
   @Override
-  public CompletionStage<Optional<ProbeAnswer>> probe(String hostAndPort, NodeId asker) {
+  public CompletionStage<Optional<ProbeAnswer>> probe(
+      String hostAndPort, NodeId asker, Predicate<ProbeAnswer> isPeer) {
     long startNanos = clocks.now();
     return http.probe(hostAndPort, asker)
         .thenApply(
             response -> {
               Optional<ProbeAnswer> read = response.flatMap(RingProbe::read);
-              read.ifPresent(peer -> update(peer.id(), startNanos, response.get()));
+              read.filter(isPeer).ifPresent(peer -> update(peer.id(), startNanos, response.get()));
               return read;
             });
   }

@@ -13,7 +13,8 @@ import java.util.function.Predicate;
 
 /**
  * The address of each peer's actors, and the time of its last answer. Data of a later start
- * replaces data of an earlier one, never the reverse.
+ * replaces data of an earlier one. The reverse happens only when the later start has stopped
+ * answering: a node with a new disk can have a lower count, until it has received the ring.
  *
  * @param byId no code changes this map. It is not copied or wrapped, because a large ring has many
  *     answers
@@ -116,6 +117,11 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
   /** Adds the answer of a peer to a probe. */
   PeerAddresses answered(ProbeAnswer answer, RingPaths paths, long nowMillis) {
     Entry before = byId.get(answer.id());
+    // A late answer looks the same, but at most two probes of a peer are in flight.
+    if (before != null
+        && before.startCount() > answer.startCount()
+        && before.missedProbes() <= Entry.MAX_MISSED_PROBES)
+      return with(answer.id(), before.missed());
     boolean isSame = before != null && before.startCount() == answer.startCount();
     long suspectedMillis = isSame ? before.suspectedMillis() : Entry.NOT_SUSPECTED;
     return with(
@@ -140,7 +146,7 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
     Entry before = byId.get(start.id());
     boolean isSame =
         before != null && before.startCount() == startCount && before.address().equals(address);
-    if (isSame) return this;
+    if (isSame || before != null && before.startCount() > startCount) return this;
     Set<Feature> features = EnumSet.noneOf(Feature.class);
     features.addAll(ofRoles);
     if (before != null && before.features().contains(Feature.REAP_MARKS))
@@ -171,8 +177,6 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
   }
 
   private PeerAddresses with(NodeId id, Entry entry) {
-    Entry before = byId.get(id);
-    if (before != null && before.startCount() > entry.startCount()) return this;
     Map<NodeId, Entry> more = new HashMap<>(byId);
     more.put(id, entry);
     return new PeerAddresses(more);

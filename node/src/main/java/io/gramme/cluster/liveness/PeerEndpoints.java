@@ -36,13 +36,6 @@ public record PeerEndpoints(
     guests = Collections.unmodifiableSortedMap(new TreeMap<>(guests));
   }
 
-  /** The participant with an HTTP address, if there is one. */
-  Optional<NodeId> participantAt(String http) {
-    return participants.keySet().stream()
-        .filter(id -> participants.get(id).equals(http))
-        .findFirst();
-  }
-
   /** The HTTP address of a node, if it is one of those to probe. */
   public Optional<String> of(NodeId id) {
     String known = participants.get(id);

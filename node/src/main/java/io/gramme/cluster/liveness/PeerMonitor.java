@@ -4,6 +4,7 @@ import io.gramme.core.machine.Step;
 import io.gramme.core.model.BuildVersion;
 import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.RingIdentity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -48,7 +49,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
 
   private record ProbesDue() implements Command {}
 
-  private record ProbesAnswered(Set<NodeId> asked, List<ProbeAnswer> answers) implements Command {}
+  private record ProbesAnswered(Set<NodeId> asked, List<Probed> answers) implements Command {}
 
   /**
    * A node has probed this one. The request does not prove the identity of the sender. The actor
@@ -56,7 +57,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
    */
   public record ProbeReceived(NodeId asker) implements Command {}
 
-  private record AskerProbed(NodeId asker, Optional<ProbeAnswer> answer) implements Command {}
+  private record AskerProbed(NodeId asker, Optional<Probed> answer) implements Command {}
 
   private record PublishDue() implements Command {}
 
@@ -200,15 +201,9 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
         published.byId().values().stream().map(Peers.Peer::address).collect(Collectors.toSet()));
     Map<NodeId, String> nodes =
         peerTable.nodesToProbe(turn++, cluster.isMember(), cluster.reports(), now());
-    List<CompletableFuture<Optional<ProbeAnswer>>> probes = new ArrayList<>();
-    for (String endpoint : nodes.values()) {
-      probes.add(
-          dependencies
-              .probe()
-              .probe(endpoint, dependencies.bootstrapSelf().self())
-              .toCompletableFuture());
-    }
-    CompletionStage<List<ProbeAnswer>> all =
+    List<CompletableFuture<Optional<Probed>>> probes = new ArrayList<>();
+    nodes.forEach((node, http) -> probes.add(probe(node, http)));
+    CompletionStage<List<Probed>> all =
         CompletableFuture.allOf(probes.toArray(CompletableFuture[]::new))
             .handle(
                 (done, failure) ->
@@ -224,18 +219,32 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
     return this;
   }
 
+  private CompletableFuture<Optional<Probed>> probe(NodeId node, String http) {
+    RingIdentity ring = peerTable.endpoints().identity();
+    return dependencies
+        .probe()
+        .probe(
+            http,
+            dependencies.bootstrapSelf().self(),
+            answer -> answer.id().equals(node) && !ring.excludes(answer.ring()))
+        .thenApply(answer -> answer.map(it -> new Probed(node, http, it)))
+        .toCompletableFuture();
+  }
+
+  private boolean hasCurrentData(Probed probed) {
+    return !disk.isOutdated(probed.answer(), peerTable.endpoints());
+  }
+
   private Behavior<Command> onProbesAnswered(ProbesAnswered message) {
     if (!disk.mayUsePeers(peerTable.ofParticipants(message.answers()), peerTable.endpoints())) {
       getContext().scheduleOnce(dependencies.probeEvery(), getContext().getSelf(), new ProbesDue());
       return this;
     }
-    List<ProbeAnswer> answers =
-        message.answers().stream()
-            .filter(answer -> !disk.isOutdated(answer, peerTable.endpoints()))
-            .toList();
-    for (ProbeAnswer answer : answers) update(peerTable.answered(answer, now()));
+    List<Probed> counted = message.answers().stream().filter(peerTable::counts).toList();
+    List<Probed> answers = counted.stream().filter(this::hasCurrentData).toList();
+    for (Probed answer : answers) update(peerTable.answered(answer, now()));
     Set<NodeId> silent = new HashSet<>(message.asked());
-    message.answers().forEach(answer -> silent.remove(peerTable.subjectOf(answer)));
+    counted.forEach(answer -> silent.remove(answer.node()));
     update(peerTable.missed(message.asked(), silent));
     Bootstrap.ProbeResults results =
         new Bootstrap.ProbeResults(
@@ -263,10 +272,10 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
    * A node with an empty disk can get the port of a start that the cluster has removed. Without a
    * ring it knows no peer, so this node has to begin the handshake.
    */
-  private void reachNodesWithoutRing(List<ProbeAnswer> answers) {
-    for (ProbeAnswer answer : answers)
-      if (answer.ringEpoch() == 0)
-        published.peer(answer.id()).map(Peers.Peer::address).ifPresent(monitors::shakeHands);
+  private void reachNodesWithoutRing(List<Probed> answers) {
+    for (Probed probed : answers)
+      if (probed.answer().ringEpoch() == 0)
+        published.peer(probed.node()).map(Peers.Peer::address).ifPresent(monitors::shakeHands);
   }
 
   /** A node with reachable peers is ready after one of them has accepted it. */
@@ -297,7 +306,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
     if (endpoint.isEmpty() || !probedAskers.add(asker)) return this;
     getContext()
         .pipeToSelf(
-            dependencies.probe().probe(endpoint.get(), dependencies.bootstrapSelf().self()),
+            probe(asker, endpoint.get()),
             (answer, failure) ->
                 new AskerProbed(asker, failure == null ? answer : Optional.empty()));
     return this;
@@ -309,7 +318,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
     if (!disk.mayUsePeers(answers, peerTable.endpoints())) return this;
     message
         .answer()
-        .filter(answer -> !disk.isOutdated(answer, peerTable.endpoints()))
+        .filter(this::hasCurrentData)
         .ifPresent(answer -> update(peerTable.answered(answer, now())));
     publish();
     return this;
@@ -360,7 +369,8 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
   }
 
   private void onReported(NodeStart reported, Member member) {
-    boolean isSelf = reported.id().equals(dependencies.bootstrapSelf().self());
+    // The cluster can still contain a removed node with this id and a higher count.
+    boolean isSelf = member.address().toString().equals(cluster.address());
     cluster.removeEarlierStarts(reported, isSelf);
     Set<Feature> features = NodeStart.featuresOf(member.getRoles());
     update(peerTable.reported(reported, member.address().toString(), features));

@@ -72,22 +72,25 @@ record PeerTable(
     return new PeerTable(endpoints, addresses.only(id -> !isRejected(id)), lastAnswers, formats);
   }
 
-  /** Adds the answer of a node to a probe. */
-  PeerTable answered(ProbeAnswer answer, long nowMillis) {
-    NodeId peer = subjectOf(answer);
-    if (endpoints.of(peer).isEmpty()) return this;
-    PeerAddresses updatedAddresses =
-        refusal(answer).isPresent()
-            ? addresses.only(id -> !id.equals(peer))
-            : addresses.answered(answer, pathsOf(answer), nowMillis);
-    return new PeerTable(endpoints, updatedAddresses, withLast(peer, answer), formats);
+  /**
+   * Whether an answer says something about the probed node: it has that id, or shows that another
+   * ring has the address. It never concerns another node. Only the address book moves a node,
+   * because it first checks that the node has left its address.
+   */
+  boolean counts(Probed probed) {
+    return endpoints.of(probed.node()).filter(probed.http()::equals).isPresent()
+        && (probed.answer().id().equals(probed.node()) || isOfAnotherRing(probed.answer()));
   }
 
-  /** The node that an answer concerns. The ids of another ring say nothing about this one. */
-  NodeId subjectOf(ProbeAnswer answer) {
-    return isOfAnotherRing(answer)
-        ? endpoints.participantAt(answer.http()).orElse(answer.id())
-        : answer.id();
+  /** Adds the answer to a probe, if it {@link #counts}. */
+  PeerTable answered(Probed probed, long nowMillis) {
+    if (!counts(probed)) return this;
+    ProbeAnswer answer = probed.answer();
+    PeerAddresses updatedAddresses =
+        refusal(answer).isPresent()
+            ? addresses.only(id -> !id.equals(probed.node()))
+            : addresses.answered(answer, pathsOf(answer), nowMillis);
+    return new PeerTable(endpoints, updatedAddresses, withLast(probed.node(), answer), formats);
   }
 
   private boolean isOfAnotherRing(ProbeAnswer answer) {
@@ -129,8 +132,10 @@ record PeerTable(
   }
 
   /** The answers of participants of the ring with a supported wire format. */
-  List<ProbeAnswer> ofParticipants(List<ProbeAnswer> answers) {
+  List<ProbeAnswer> ofParticipants(List<Probed> answers) {
     return answers.stream()
+        .filter(this::counts)
+        .map(Probed::answer)
         .filter(answer -> endpoints.participants().containsKey(answer.id()))
         .filter(answer -> refusal(answer).isEmpty())
         .toList();

@@ -9,10 +9,13 @@ import io.gramme.core.model.NodeId;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The last known address of each node. All nodes merge entries to the same book, in any order: the
@@ -23,6 +26,8 @@ public record AddressBook(SortedMap<NodeId, NodeAddress> entries) {
   /** A book without entries. */
   public static final AddressBook EMPTY = new AddressBook(new TreeMap<>());
 
+  private static final String OTHERWISE =
+      ". If this one is the right one, stop the other and then restart this one";
   private static final int MIN_ENTRY_BYTES = 4;
   private static final long MIX = 0x9E3779B97F4A7C15L;
 
@@ -81,6 +86,11 @@ public record AddressBook(SortedMap<NodeId, NodeAddress> entries) {
     return known == null || address.compareTo(known) > 0;
   }
 
+  /** Whether an answer comes from the directory that the book has for its node. */
+  boolean hasDirectoryOf(ProbeAnswer answer) {
+    return of(answer.id()).filter(it -> it.directoryId().equals(answer.directoryId())).isPresent();
+  }
+
   /** Compares the address that a node sends with the known one. */
   public IdentityCheck checkIdentity(NodeDescriptor descriptor) {
     NodeAddress current = descriptor.address();
@@ -136,12 +146,22 @@ public record AddressBook(SortedMap<NodeId, NodeAddress> entries) {
           + (hasSameDirectory(newcomer)
               ? ", and this one has a copy of the data directory: stop this one"
               : ": stop this one, or give it another id")
-          + ". If this one is the right one, stop the other and then restart this one";
+          + OTHERWISE;
     }
   }
 
   /** The book contains a later start of the node. */
   public record Stale(String message) implements IdentityCheck {
+
+    /** Nodes of all versions send these words. */
+    private static final Pattern KNOWN_START =
+        Pattern.compile(" with start (\\d{1,10}), and this is start ");
+
+    /** The later start that an objection names; empty if it has another reason. */
+    static OptionalLong knownStart(String objection) {
+      Matcher words = KNOWN_START.matcher(objection);
+      return words.find() ? OptionalLong.of(Long.parseLong(words.group(1))) : OptionalLong.empty();
+    }
 
     static Stale of(NodeDescriptor descriptor, NodeAddress known) {
       return new Stale(
@@ -155,7 +175,8 @@ public record AddressBook(SortedMap<NodeId, NodeAddress> entries) {
               + descriptor.startCount()
               + (known.directoryId().equals(descriptor.directoryId())
                   ? ": an older incarnation or a copy of the data directory"
-                  : ": an older incarnation, from another data directory"));
+                  : ": an older incarnation, from another data directory")
+              + OTHERWISE);
     }
   }
 

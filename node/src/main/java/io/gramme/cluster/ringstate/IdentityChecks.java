@@ -6,6 +6,7 @@ import io.gramme.core.model.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -110,7 +111,7 @@ final class IdentityChecks {
 
   private Effect<EncodedRingDelta, RingState> probeOldAddress(Newcomer newcomer, int probes) {
     context.pipeToSelf(
-        dependencies.probe().probe(newcomer.before().known().http(), dependencies.self().id()),
+        probe(newcomer.before().known().http()),
         (answer, failure) ->
             new OldAddressProbed(
                 newcomer, probes - 1, failure == null ? answer : Optional.empty()));
@@ -156,7 +157,7 @@ final class IdentityChecks {
     isProbingRejected = false;
     for (NodeDescriptor process : rejected.running())
       context.pipeToSelf(
-          dependencies.probe().probe(process.http(), dependencies.self().id()),
+          probe(process.http()),
           (answer, failure) ->
               new RejectedProbed(
                   process, failure == null && answer.filter(it -> it.isFrom(process)).isPresent()));
@@ -167,6 +168,10 @@ final class IdentityChecks {
     rejected.onProbed(probed.process(), probed.hasAnswered());
     publishRejected();
     return effects.none();
+  }
+
+  private CompletionStage<Optional<ProbeAnswer>> probe(String http) {
+    return dependencies.probe().probe(http, dependencies.self().id(), any -> false);
   }
 
   private void publishRejected() {

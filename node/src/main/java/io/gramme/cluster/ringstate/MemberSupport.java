@@ -81,6 +81,13 @@ public record MemberSupport(SortedMap<NodeId, Entry> entries) {
     return new MemberSupport(all);
   }
 
+  /** These entries in a restored ring. Each start in that ring is later. */
+  MemberSupport inherited() {
+    SortedMap<NodeId, Entry> all = new TreeMap<>(entries);
+    all.replaceAll((node, entry) -> new Entry(1, entry.features()));
+    return new MemberSupport(all);
+  }
+
   /** The entries of some nodes. */
   MemberSupport only(Predicate<NodeId> isIncluded) {
     if (entries.keySet().stream().allMatch(isIncluded)) return this;

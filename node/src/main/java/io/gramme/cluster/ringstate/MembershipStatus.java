@@ -32,6 +32,11 @@ public record MembershipStatus(Kind kind, String message) {
       new MembershipStatus(
           Kind.REFUSED, "this node is starting: it compares its data with the other members");
 
+  /** Whether the ring has another process with the id of this node. */
+  public boolean isRejected() {
+    return kind == Kind.REFUSED && !equals(COMPARING);
+  }
+
   /** Whether the node may serve requests. */
   public boolean mayServe() {
     return kind == Kind.MEMBER;

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -123,6 +124,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
    * @param endpoints receives the nodes to probe when they change
    * @param membershipStatus receives the status of this node when it changes
    * @param accepted receives the reply of each peer that accepts this node
+   * @param exceedStart restarts this node with a start count above its argument; called repeatedly
    */
   public record Dependencies(
       NodeDescriptor self,
@@ -133,7 +135,8 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
       ActorRef<RingProtocol.Command> keeper,
       Consumer<PeerEndpoints> endpoints,
       Consumer<MembershipStatus> membershipStatus,
-      Consumer<IntroductionReply> accepted) {
+      Consumer<IntroductionReply> accepted,
+      LongConsumer exceedStart) {
 
     public Dependencies {
       seeds = List.copyOf(seeds);
@@ -158,6 +161,10 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
   private AddressBook hosts = AddressBook.EMPTY;
   private boolean isStateRead;
   private boolean isRestoredInPlace;
+
+  /** A start that another has replaced must not take its place back while that one restarts. */
+  private boolean wasAccepted;
+
   private long turns;
   private String waiting;
   private String otherRing = "";
@@ -251,6 +258,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
     state = message.state();
     isStateRead = true;
     isRestoredInPlace |= rules.isRestoredInPlace(state);
+    wasAccepted |= rules.hasOwnAddress(state);
     return update();
   }
 
@@ -303,6 +311,10 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
 
   private Behavior<Command> onGossipDue(GossipDue message) {
     gossipSender.sendPeriodic(state);
+    if (!wasAccepted)
+      rules
+          .startToExceed(state, gossipSender.acceptance(), hosts)
+          .ifPresent(dependencies.exceedStart());
     storeSupport();
     new IdentityProposal(dependencies.self(), endpoints, ++turns)
         .after(answers)

@@ -16,12 +16,14 @@ import io.gramme.core.ring.TransferMarks;
 import io.gramme.core.ring.plan.Change;
 import io.gramme.core.ring.plan.MembershipPlan;
 import io.gramme.core.ring.plan.PlanProblem;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -247,12 +249,14 @@ record RingRules(NodeDescriptor self) {
             .with(AddressBook.EMPTY.with(descriptor.id(), descriptor.address())));
   }
 
-  /** The features in the answers of peers that the state lacks; empty if there are none. */
+  /**
+   * The features in the answers of peers that the state lacks; empty if there are none. Only
+   * accepted directories count, because the start count of another could hide those of a member.
+   */
   Optional<RingDelta> newSupport(RingState state, Collection<ProbeAnswer> answers) {
-    MemberSupport unknown =
-        MemberSupport.of(answers, state.identity())
-            .only(state.addresses().entries()::containsKey)
-            .beyond(state.support());
+    List<ProbeAnswer> accepted =
+        answers.stream().filter(state.addresses()::hasDirectoryOf).toList();
+    MemberSupport unknown = MemberSupport.of(accepted, state.identity()).beyond(state.support());
     return Optional.of(RingDelta.about(state.root()).with(unknown)).filter(it -> !it.isEmpty());
   }
 
@@ -264,6 +268,27 @@ record RingRules(NodeDescriptor self) {
     return state.addresses().checkIdentity(self) instanceof AddressBook.Stale stale
         ? Optional.of(stale.message())
         : Optional.empty();
+  }
+
+  /** Whether the ring has accepted this start. */
+  boolean hasOwnAddress(RingState state) {
+    return state.addresses().of(self.id()).filter(self.address()::equals).isPresent();
+  }
+
+  /**
+   * The start count that this node has to exceed before the ring can accept it; empty if there is
+   * none. Counts follow the clocks, so a wrong one makes an earlier start look later. With a higher
+   * count, the node still displaces no process that responds.
+   *
+   * @param hosts participants of the ring that this node wants to join
+   */
+  OptionalLong startToExceed(RingState state, PeerAcceptance acceptance, AddressBook hosts) {
+    if (acceptance.isDuplicate()) return OptionalLong.empty();
+    AddressBook known = state.isBlank() ? hosts : state.addresses();
+    List<String> objections = new ArrayList<>(acceptance.objections().values());
+    if (known.checkIdentity(self) instanceof AddressBook.Stale stale)
+      objections.add(stale.message());
+    return objections.stream().flatMapToLong(it -> AddressBook.Stale.knownStart(it).stream()).max();
   }
 
   /**
@@ -317,11 +342,14 @@ record RingRules(NodeDescriptor self) {
 
   /**
    * The addresses at which members that moved may answer: the seeds, and this node's own earlier
-   * address, because two nodes may have exchanged theirs.
+   * address, because two nodes may have exchanged theirs. No member finds a node that has moved, so
+   * without seeds it also asks at the addresses of all others.
    */
   List<String> searchAddresses(RingState state, List<String> seeds) {
     Set<String> addresses = new LinkedHashSet<>(seeds);
     state.addresses().of(self.id()).map(NodeAddress::http).ifPresent(addresses::add);
+    if (seeds.isEmpty() && !addresses.contains(self.http()))
+      state.addresses().entries().values().forEach(known -> addresses.add(known.http()));
     addresses.remove(self.http());
     return List.copyOf(addresses);
   }

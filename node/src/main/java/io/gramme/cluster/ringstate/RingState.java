@@ -190,6 +190,7 @@ public final class RingState {
     return history()
         .with(identity.restored(now, random))
         .with(addresses.inherited())
+        .with(support.inherited())
         .with(StagedChanges.none(RingId.NONE));
   }
 

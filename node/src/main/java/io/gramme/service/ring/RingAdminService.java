@@ -3,6 +3,7 @@ package io.gramme.service.ring;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.ringstate.MemberSupport;
+import io.gramme.cluster.ringstate.MembershipStatus;
 import io.gramme.cluster.ringstate.RingProtocol;
 import io.gramme.cluster.ringstate.RingSnapshot;
 import io.gramme.cluster.ringstate.SeedClient;
@@ -324,6 +325,10 @@ public final class RingAdminService implements RingAdmin {
 
   @Override
   public CompletionStage<AdminResult> ringSnapshot() {
+    // A member that meets this process as a seed would take it for the node with its id.
+    MembershipStatus status = dependencies.view().membershipStatus();
+    if (status.isRejected())
+      return CompletableFuture.completedStage(AdminResult.refused(status.message()));
     return keeper
         .ask(RingProtocol.GetRingSnapshot::new)
         .thenApply(

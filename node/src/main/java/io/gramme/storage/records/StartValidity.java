@@ -48,7 +48,7 @@ public final class StartValidity {
   public static StartValidity read(DurableFile file, int startCount) throws IOException {
     if (!file.exists()) return new StartValidity(file, startCount, NEVER);
     String text = file.text().strip();
-    boolean plain = text.matches("\\d{1,9}");
+    boolean plain = text.matches("\\d{1,10}") && Long.parseLong(text) <= Integer.MAX_VALUE;
     return new StartValidity(file, startCount, plain ? Integer.parseInt(text) : startCount - 1);
   }
 

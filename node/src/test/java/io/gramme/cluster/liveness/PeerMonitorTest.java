@@ -94,7 +94,7 @@ class PeerMonitorTest {
     return new PeerMonitor.Dependencies(
         new Bootstrap.Self(ANN, ages, ages, "fresh"),
         new NodeDescriptor(ANN, 100, "", "127.0.0.1:2", "d".repeat(16), 1),
-        (frontEnd, asker) -> {
+        (frontEnd, asker, isPeer) -> {
           CompletableFuture<Optional<ProbeAnswer>> probe = new CompletableFuture<>();
           probes.add(probe);
           return probe;

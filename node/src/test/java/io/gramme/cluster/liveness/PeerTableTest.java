@@ -38,18 +38,18 @@ class PeerTableTest {
 
   @Test
   void ignoresAnswersOfUnknownNodes() {
-    assertThat(TABLE.answered(answer(ANN, 1), 5)).isEqualTo(TABLE);
+    assertThat(TABLE.answered(at(answer(ANN, 1)), 5)).isEqualTo(TABLE);
     assertThat(
             TABLE.reported(
                 new NodeStart(ANN, 7), "pekko://gramme@a:1", Set.of(Feature.WRITE_IDENTITIES)))
         .isEqualTo(TABLE);
-    assertThat(peers(TABLE.answered(answer(BOB, 1), 5))).containsExactly(BOB);
+    assertThat(peers(TABLE.answered(at(answer(BOB, 1)), 5))).containsExactly(BOB);
   }
 
   @Test
   void allowsBatchesAndQueriesOnlyForStartThatReportedThem() {
-    PeerTable released = TABLE.answered(answer(BOB, 1), 5);
-    PeerTable current = TABLE.answered(new ProbeAnswer(BOB, 1, address(BOB), "", 0), 5);
+    PeerTable released = TABLE.answered(at(answer(BOB, 1)), 5);
+    PeerTable current = TABLE.answered(at(new ProbeAnswer(BOB, 1, address(BOB), "", 0)), 5);
     PeerTable restarted =
         current.reported(
             new NodeStart(BOB, 2), "pekko://gramme@bob:2", Set.of(Feature.WRITE_IDENTITIES));
@@ -63,8 +63,8 @@ class PeerTableTest {
 
   @Test
   void omitsIdentitiesExactlyWhileLatestStartOfPeerHasEarlierVersion() {
-    PeerTable released = TABLE.answered(answer(BOB, 1), 5);
-    PeerTable current = TABLE.answered(new ProbeAnswer(BOB, 1, address(BOB), "", 0), 5);
+    PeerTable released = TABLE.answered(at(answer(BOB, 1)), 5);
+    PeerTable current = TABLE.answered(at(new ProbeAnswer(BOB, 1, address(BOB), "", 0)), 5);
     PeerTable upgraded =
         released.reported(new NodeStart(BOB, 20), address(BOB), Set.of(Feature.WRITE_IDENTITIES));
     PeerTable goneBack = current.reported(new NodeStart(BOB, 20), address(BOB), Set.of());
@@ -77,11 +77,11 @@ class PeerTableTest {
 
   @Test
   void keepsReapMarksOfRestartedPeerUntilItAnswers() {
-    PeerTable marked = TABLE.answered(answer(BOB, 1, RingId.NONE, ReapMark.FIRST), 5);
+    PeerTable marked = TABLE.answered(at(answer(BOB, 1, RingId.NONE, ReapMark.FIRST)), 5);
     PeerTable restarted =
         marked.reported(
             new NodeStart(BOB, 2), "pekko://gramme@bob:2", Set.of(Feature.WRITE_IDENTITIES));
-    PeerTable goneBack = restarted.answered(new ProbeAnswer(BOB, 2, address(BOB), "", 0), 6);
+    PeerTable goneBack = restarted.answered(at(new ProbeAnswer(BOB, 2, address(BOB), "", 0)), 6);
     PeerTable unknown =
         TABLE.reported(new NodeStart(BOB, 1), address(BOB), Set.of(Feature.WRITE_IDENTITIES));
     assertThat(List.of(marked, restarted, goneBack, unknown))
@@ -100,24 +100,24 @@ class PeerTableTest {
   /** Operators must see a peer with another version, but no message must reach it. */
   @Test
   void storesAnswerButNoAddressForOtherWireFormat() {
-    PeerTable before = TABLE.answered(answer(BOB, 1), 5);
+    PeerTable before = TABLE.answered(at(answer(BOB, 1)), 5);
     ProbeAnswer unsupported = answer(BOB, 9);
-    PeerTable after = before.answered(unsupported, 6);
+    PeerTable after = before.answered(at(unsupported), 6);
     assertThat(peers(after)).isEmpty();
     assertThat(after.lastAnswers()).containsEntry(BOB, unsupported);
     assertThat(before.newRefusals(after)).singleElement().asString().contains("wire format 9");
-    assertThat(after.newRefusals(after.answered(unsupported, 7))).isEmpty();
+    assertThat(after.newRefusals(after.answered(at(unsupported), 7))).isEmpty();
     assertThat(
             peers(
                 after.reported(
                     new NodeStart(BOB, 8), "pekko://gramme@b:1", Set.of(Feature.WRITE_IDENTITIES))))
         .isEmpty();
-    assertThat(after.ofParticipants(List.of(unsupported))).isEmpty();
+    assertThat(after.ofParticipants(List.of(at(unsupported)))).isEmpty();
   }
 
   @Test
   void removesAddressOfEarlierVersionWhenRingHasDataTypes() {
-    PeerTable before = TABLE.answered(answer(BOB, 1), 5);
+    PeerTable before = TABLE.answered(at(answer(BOB, 1)), 5);
     assertThat(peers(before)).containsExactly(BOB);
     PeerTable after = before.withFormats(FormatVersions.ours(Feature.DATA_TYPES.format()));
     assertThat(peers(after)).isEmpty();
@@ -132,37 +132,59 @@ class PeerTableTest {
         PeerTable.NONE.withEndpoints(
             new PeerEndpoints(RingIdentity.of(ours), 1, 2, Map.of(BOB, "bob:1"), Map.of(), true));
     ProbeAnswer foreign = answer(BOB, 1, Nodes.founded(BOB).root());
-    assertThat(peers(table.answered(foreign, 5))).isEmpty();
-    assertThat(table.newRefusals(table.answered(foreign, 5)))
+    assertThat(peers(table.answered(at(foreign), 5))).isEmpty();
+    assertThat(table.newRefusals(table.answered(at(foreign), 5)))
         .singleElement()
         .asString()
         .contains("another ring");
-    assertThat(table.ofParticipants(List.of(foreign))).isEmpty();
-    assertThat(peers(table.answered(answer(BOB, 1, ours), 5))).containsExactly(BOB);
-    assertThat(peers(table.answered(answer(BOB, 1), 5))).containsExactly(BOB);
+    assertThat(table.ofParticipants(List.of(at(foreign)))).isEmpty();
+    assertThat(peers(table.answered(at(answer(BOB, 1, ours)), 5))).containsExactly(BOB);
+    assertThat(peers(table.answered(at(answer(BOB, 1)), 5))).containsExactly(BOB);
+  }
+
+  /** The stranger even advertises the address of the member. */
+  @Test
+  void keepsMemberWhenItsIdAnswersAtAddressOfAnother() {
+    RingIdentity ours = Nodes.founded(ANN, BOB, CAT).identity();
+    var ring = new PeerEndpoints(ours, 1, 3, RING.participants(), Map.of(), true);
+    PeerTable table = PeerTable.NONE.withEndpoints(ring).answered(at(answer(BOB, 1)), 5);
+    for (RingId root : List.of(RingId.NONE, ours.root(), Nodes.founded(BOB).root())) {
+      Probed stranger = new Probed(CAT, "cat:1", start(9, root));
+      PeerTable after = table.answered(stranger, 6);
+      assertThat(after.addresses()).isEqualTo(table.addresses());
+      assertThat(after.lastAnswers().get(BOB)).isEqualTo(answer(BOB, 1));
+      assertThat(after.ofParticipants(List.of(stranger))).isEmpty();
+      assertThat(after.missed(ROUND, Set.of(CAT))).isEqualTo(table);
+    }
   }
 
   @Test
-  void keepsMemberWhenItsIdAnswersForAnotherRingAtAnotherAddress() {
-    RingIdentity ours = Nodes.founded(ANN, BOB, CAT).identity();
-    var ring = new PeerEndpoints(ours, 1, 3, Map.of(BOB, "moved:1", CAT, "bob:1"), Map.of(), true);
-    PeerTable table =
-        PeerTable.NONE.withEndpoints(ring).answered(answer(BOB, 1), 5).answered(answer(CAT, 1), 5);
+  void ignoresLateAnswerFromAddressThatMemberHasLeft() {
+    PeerTable table = TABLE.answered(at(answer(BOB, 1)), 5);
+    assertThat(table.answered(new Probed(BOB, "earlier:1", start(9, RingId.NONE)), 6))
+        .isEqualTo(table);
+  }
 
-    assertThat(peers(table.answered(answer(BOB, 1, Nodes.founded(BOB).root()), 6)))
-        .containsExactly(BOB);
+  @Test
+  void returnsToLowerStartOnlyWhenItKeepsAnswering() {
+    PeerTable table = TABLE.answered(at(start(9, RingId.NONE)), 5);
+    Probed lower = at(start(2, RingId.NONE));
+    PeerTable late = table.answered(lower, 6).answered(lower, 7);
+    assertThat(late.addresses().byId().get(BOB).startCount()).isEqualTo(9);
+    assertThat(late.answered(lower, 8).addresses().byId().get(BOB).startCount()).isEqualTo(2);
   }
 
   @Test
   void guestsArePeersButDoNotCountForCluster() {
     ProbeAnswer dan = answer(DAN, 1);
-    assertThat(peers(TABLE.answered(dan, 5))).containsExactly(DAN);
-    assertThat(TABLE.ofParticipants(List.of(dan, answer(CAT, 1)))).containsExactly(answer(CAT, 1));
+    assertThat(peers(TABLE.answered(at(dan), 5))).containsExactly(DAN);
+    assertThat(TABLE.ofParticipants(List.of(at(dan), at(answer(CAT, 1)))))
+        .containsExactly(answer(CAT, 1));
   }
 
   @Test
   void removesDataOfFormerPeers() {
-    PeerTable all = TABLE.answered(answer(BOB, 1), 5).answered(answer(CAT, 1), 5);
+    PeerTable all = TABLE.answered(at(answer(BOB, 1)), 5).answered(at(answer(CAT, 1)), 5);
     PeerTable fewer =
         all.withEndpoints(
             new PeerEndpoints(RingIdentity.NONE, 4, 2, Map.of(CAT, "cat:1"), Map.of(), true));
@@ -209,7 +231,7 @@ class PeerTableTest {
     PeerTable reportedAgain =
         twice.reported(new NodeStart(BOB, 1), address(BOB), Set.of(Feature.WRITE_IDENTITIES));
     assertThat(reportedAgain.peers(PRESENT, 9).reachable()).isEmpty();
-    assertThat(twice.answered(answer(BOB, 1), 9).peers(PRESENT, 9).reachable())
+    assertThat(twice.answered(at(answer(BOB, 1)), 9).peers(PRESENT, 9).reachable())
         .containsExactly(BOB);
   }
 
@@ -224,9 +246,9 @@ class PeerTableTest {
   /** Another member's heartbeats can fail because of one broken connection. */
   @Test
   void suspectedPeerIsReachableWhileItAnswersProbes() {
-    PeerTable table = TABLE.answered(answer(BOB, 1), 4_000).after(SUSPECTED, 5_000);
+    PeerTable table = TABLE.answered(at(answer(BOB, 1)), 4_000).after(SUSPECTED, 5_000);
     assertThat(table.peers(SUSPECTED, 5_000).reachable()).as("an earlier answer").isEmpty();
-    PeerTable answered = table.answered(answer(BOB, 1), 5_100).after(SUSPECTED, 5_200);
+    PeerTable answered = table.answered(at(answer(BOB, 1)), 5_100).after(SUSPECTED, 5_200);
     assertThat(answered.peers(SUSPECTED, 60_000).reachable()).containsExactly(BOB);
     PeerTable missed = answered.missed(ROUND, Set.of(BOB)).missed(ROUND, Set.of(BOB));
     assertThat(missed.peers(SUSPECTED, 60_000).reachable()).isEmpty();
@@ -237,7 +259,7 @@ class PeerTableTest {
 
   @Test
   void ownHeartbeatsDecideFirst() {
-    PeerTable table = TABLE.answered(answer(BOB, 1), 5);
+    PeerTable table = TABLE.answered(at(answer(BOB, 1)), 5);
     assertThat(table.peers(entry -> ClusterReport.SILENT, 5).reachable()).isEmpty();
     assertThat(table.peers(entry -> ClusterReport.ANSWERS, 1L << 40).reachable())
         .containsExactly(BOB);
@@ -262,9 +284,34 @@ class PeerTableTest {
       assertThat(ring.nodesToProbe(turn, true, reports, 0))
           .containsKey(suspected)
           .hasSizeLessThanOrEqualTo(9);
-    PeerTable answered = ring.after(reports, 900).answered(answer(suspected, 1), 1_000);
+    PeerTable answered = ring.after(reports, 900).answered(at(answer(suspected, 1)), 1_000);
     assertThat(answered.nodesToProbe(0, true, reports, 2_000)).doesNotContainKey(suspected);
     assertThat(answered.nodesToProbe(0, true, reports, 2_500)).containsKey(suspected);
+  }
+
+  /** An answer from the address at which the ring has its node. */
+  private static Probed at(ProbeAnswer answer) {
+    return new Probed(answer.id(), answer.id() + ":1", answer);
+  }
+
+  /** The answer of a process with the id of bob. */
+  private static ProbeAnswer start(long count, RingId root) {
+    return new ProbeAnswer(
+        BOB,
+        count,
+        "pekko://gramme@host:" + count,
+        "",
+        0,
+        "bob:1",
+        "disk " + count,
+        3,
+        RingIdentity.of(root),
+        FormatVersions.OURS,
+        "",
+        Set.of(),
+        ReapMark.UNKNOWN,
+        false,
+        0);
   }
 
   private static String address(NodeId id) {

@@ -110,7 +110,7 @@ class QuarantineTest {
     return new PeerMonitor.Dependencies(
         new Bootstrap.Self(ANN, ages, ages, "fresh"),
         new NodeDescriptor(ANN, 100, "", "127.0.0.1:2", "d".repeat(16), 1),
-        (frontEnd, asker) -> {
+        (frontEnd, asker, isPeer) -> {
           probes.incrementAndGet();
           return CompletableFuture.completedFuture(
               Optional.of(new ProbeAnswer(BOB, 1, bobsAddress, "bobs", 1)));

@@ -140,7 +140,7 @@ class RingPathsTest {
             ReapMark.UNKNOWN,
             false,
             0);
-    return peers(table().answered(answer, 0));
+    return peers(table().answered(new Probed(BOB, "bob:1", answer), 0));
   }
 
   private static PeerTable table() {

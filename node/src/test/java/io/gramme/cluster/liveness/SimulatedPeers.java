@@ -63,7 +63,8 @@ public final class SimulatedPeers {
   public void answered(Set<NodeId> asked, Collection<ProbeAnswer> answers, long nowMillis) {
     Set<NodeId> silent = new HashSet<>(asked);
     for (ProbeAnswer answer : answers) {
-      table = table.answered(answer, nowMillis);
+      String http = table.endpoints().of(answer.id()).orElse("");
+      table = table.answered(new Probed(answer.id(), http, answer), nowMillis);
       silent.remove(answer.id());
     }
     table = table.missed(asked, silent);

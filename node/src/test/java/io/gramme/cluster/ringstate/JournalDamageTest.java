@@ -203,7 +203,8 @@ class JournalDamageTest {
               RingKeeper.create(
                   new RingKeeper.Dependencies(
                       descriptor(ANN, 1),
-                      (endpoint, asker) -> CompletableFuture.completedFuture(Optional.empty()),
+                      (endpoint, asker, isPeer) ->
+                          CompletableFuture.completedFuture(Optional.empty()),
                       () -> CompletableFuture.completedFuture(StorageReport.NONE),
                       System::currentTimeMillis,
                       () -> false,

@@ -203,7 +203,7 @@ class JournalErrorsTest {
         RingKeeper.create(
             new RingKeeper.Dependencies(
                 descriptor(ANN, 1),
-                (endpoint, asker) -> CompletableFuture.completedFuture(Optional.empty()),
+                (endpoint, asker, isPeer) -> CompletableFuture.completedFuture(Optional.empty()),
                 () -> CompletableFuture.completedFuture(StorageReport.NONE),
                 () -> 1_000,
                 isDiskFull::get,

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gramme.cluster.liveness.FormatVersions;
+import io.gramme.cluster.liveness.NodeAddress;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.core.model.Feature;
@@ -24,6 +25,7 @@ import io.gramme.documents.Documents;
 import io.gramme.documents.NodeSelf;
 import io.gramme.service.NodeView;
 import io.gramme.service.TestViews;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -107,6 +109,21 @@ class MemberSupportTest {
   }
 
   @Test
+  void storesNothingForDirectoryThatRingHasNotAccepted() {
+    AddressBook other = AddressBook.EMPTY.with(BOB, new NodeAddress(5, "other", "bob:1"));
+    RingState state = FOUNDED.merge(RingDelta.about(FOUNDED.root()).with(other));
+    assertThat(RULES.newSupport(state, List.of(answer(BOB, 900, EARLIER)))).isEmpty();
+  }
+
+  @Test
+  void startOfEarlierHistoryHidesNoFeaturesAfterRestore() {
+    RingState before = probed(FOUNDED, answer(BOB, 900, EARLIER));
+    MemberSupport restored = before.afterRestore(Instant.EPOCH, 1).support();
+    MemberSupport upgraded = probed(FOUNDED, answer(BOB, 5, FormatVersions.OURS)).support();
+    assertThat(restored.merge(upgraded)).isEqualTo(upgraded);
+  }
+
+  @Test
   void readsFeaturesOfLaterVersionsAndCertificate() {
     Map<String, Object> formats =
         Map.of("wire", 1, "disk", 1, "later", 1, "access", 0, "in valid", 1, "text", "1");
@@ -152,7 +169,7 @@ class MemberSupportTest {
         "",
         0,
         "",
-        "",
+        "disk-of-" + id,
         1,
         RingIdentity.of(root),
         formats,

@@ -52,6 +52,7 @@ class RingGossipTest {
   private final BlockingDeque<PeerEndpoints> endpoints = new LinkedBlockingDeque<>();
   private final BlockingDeque<MembershipStatus> statuses = new LinkedBlockingDeque<>();
   private final BlockingDeque<Long> earlierStarts = new LinkedBlockingDeque<>();
+  private final BlockingDeque<Long> startsToExceed = new LinkedBlockingDeque<>();
   private final BlockingDeque<Change> staged = new LinkedBlockingDeque<>();
 
   RingGossipTest() {
@@ -121,6 +122,18 @@ class RingGossipTest {
     replies.tell(new IntroductionReply(CAT, "node ann was last seen", 8, 0));
     replies.tell(new IntroductionReply(BOB, "", 7, 0));
     assertThat(earlierStarts.poll(1, TimeUnit.MINUTES)).isEqualTo(7);
+  }
+
+  @Test
+  void staysRejectedWhenLaterStartHasReplacedThisOne() {
+    ActorRef<RingGossip.Command> gossip = inTheRingOf(ANN, BOB);
+    RingState state = founded(ANN, BOB);
+    AddressBook later = AddressBook.EMPTY.with(ANN, descriptor(ANN, 9).address());
+    gossip.tell(new RingStateChanged(state.merge(RingDelta.about(state.root()).with(later))));
+    // Each turn repeats the introduction.
+    for (int turn = 0; turn < 3; turn++) bobsKeeper.expectMessageClass(Introduce.class);
+    assertThat(statuses.peekLast().isRejected()).isTrue();
+    assertThat(startsToExceed).isEmpty();
   }
 
   @Test
@@ -272,7 +285,8 @@ class RingGossipTest {
                 keeper.getRef(),
                 endpoints::add,
                 statuses::add,
-                reply -> earlierStarts.add(reply.earlierStart()))));
+                reply -> earlierStarts.add(reply.earlierStart()),
+                startsToExceed::add)));
   }
 
   private static <T> Behavior<T> forwarding(ActorRef<T> to) {

@@ -203,7 +203,8 @@ class RingKeeperTest {
     introduce(
         descriptor(BOB, 1),
         "node bob was last seen at elsewhere:8098 with start 3, and this"
-            + " is start 1: an older incarnation or a copy of the data directory");
+            + " is start 1: an older incarnation or a copy of the data directory"
+            + OTHERWISE);
     assertThat(lastState().addresses().of(BOB)).contains(restarted.address());
   }
 
@@ -390,7 +391,7 @@ class RingKeeperTest {
         RingKeeper.create(
             new RingKeeper.Dependencies(
                 descriptor(self, 1),
-                (endpoint, asker) ->
+                (endpoint, asker, isPeer) ->
                     CompletableFuture.completedFuture(
                         Optional.ofNullable(answering.get(endpoint))
                             .filter(answer -> lostProbes.getAndDecrement() <= 0)),

@@ -142,6 +142,32 @@ class RingRulesTest {
   }
 
   @Test
+  void searchesAtAllAddressesOnlyAfterMoveWithoutSeeds() {
+    assertThat(RULES.searchAddresses(STATE, List.of())).isEmpty();
+    RingRules moved = new RingRules(new NodeDescriptor(ANN, 100, "", "new:1", "disk-of-ann", 5));
+    assertThat(moved.searchAddresses(STATE, List.of()))
+        .containsExactly("ann:8098", "bob:8098", "cat:8098");
+  }
+
+  @Test
+  void exceedsLaterStartOfOwnBookOrOfObjectionUnlessItIsDuplicate() {
+    AddressBook later = AddressBook.EMPTY.with(ANN, descriptor(ANN, 900).address());
+    RingState known = STATE.merge(RingDelta.about(STATE.root()).with(later));
+    AddressBook none = AddressBook.EMPTY;
+    // The words of version 0.5.0.
+    PeerAcceptance stale =
+        PeerAcceptance.NONE.with(
+            BOB,
+            "node ann was last seen at h:1 with start 1000, and this is start 5: an older incarnation, from another data directory");
+    assertThat(RULES.startToExceed(STATE, ACCEPTED, none)).isEmpty();
+    assertThat(RULES.startToExceed(known, PeerAcceptance.NONE, none)).hasValue(900);
+    assertThat(RULES.startToExceed(RingState.BLANK, PeerAcceptance.NONE, later)).hasValue(900);
+    assertThat(RULES.startToExceed(known, stale, none)).hasValue(1000);
+    assertThat(RULES.startToExceed(known, stale.with(CAT, "node ann runs already at h:1"), none))
+        .isEmpty();
+  }
+
+  @Test
   void missesMembersUntilAllAreReachable() {
     Peer bob = new Peer(BOB, "pekko://gramme@bob:1", true);
     Peer cat = new Peer(CAT, "pekko://gramme@cat:1", false);

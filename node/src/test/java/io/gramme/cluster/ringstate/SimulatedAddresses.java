@@ -1,7 +1,6 @@
 package io.gramme.cluster.ringstate;
 
 import io.gramme.cluster.liveness.FormatVersions;
-import io.gramme.cluster.liveness.NodeAddress;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.liveness.ProbeAnswer;
@@ -20,9 +19,6 @@ public final class SimulatedAddresses {
 
   private RingState state;
 
-  /** Sorted, so that a seed always gives the same result. */
-  private List<String> addresses = List.of();
-
   /** The addresses of a new ring. */
   public SimulatedAddresses(RingVersion first, Collection<NodeDescriptor> founders) {
     AddressBook addresses = AddressBook.EMPTY;
@@ -33,13 +29,11 @@ public final class SimulatedAddresses {
 
   private void merge(RingDelta delta, RingState before) {
     state = before.merge(delta);
-    addresses =
-        state.addresses().entries().values().stream().map(NodeAddress::http).sorted().toList();
   }
 
-  /** The addresses to probe. */
-  public List<String> addresses() {
-    return addresses;
+  /** Whether probes for a node go to an address. */
+  public boolean isAt(NodeId node, String http) {
+    return state.addresses().of(node).filter(it -> it.http().equals(http)).isPresent();
   }
 
   /** Whether the current address of a node is stored. */

@@ -203,7 +203,8 @@ class TwoKeepersTest {
               RingKeeper.create(
                   new RingKeeper.Dependencies(
                       descriptor(id, 1),
-                      (endpoint, asker) -> CompletableFuture.completedFuture(Optional.empty()),
+                      (endpoint, asker, isPeer) ->
+                          CompletableFuture.completedFuture(Optional.empty()),
                       this::report,
                       () -> 1_000,
                       () -> false,
@@ -225,7 +226,8 @@ class TwoKeepersTest {
                       keeper,
                       changed -> endpoints = changed,
                       membershipStatus -> {},
-                      earlierStart -> {})),
+                      earlierStart -> {},
+                      knownStart -> {})),
               RingGossip.PATH));
     }
 

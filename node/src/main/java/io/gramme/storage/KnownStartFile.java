@@ -1,0 +1,41 @@
+package io.gramme.storage;
+
+import com.google.common.primitives.Ints;
+import io.gramme.storage.files.DurableFile;
+import io.gramme.storage.files.DurableFolder;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * A start count that the ring knows of this node, and that the next start exceeds. The file exists
+ * only until that start.
+ *
+ * @param root the data directory
+ */
+record KnownStartFile(Path root) {
+
+  /** Higher counts leave no room for further starts. */
+  static final int MAX_COUNT = Integer.MAX_VALUE - 2 * FirstStart.PORTS;
+
+  /** The count; 0 if the file is missing or malformed. The ring then names the count again. */
+  int read() throws IOException {
+    if (!file().exists()) return 0;
+    Integer count =
+        Ints.tryParse(Files.readString(file().path(), StandardCharsets.ISO_8859_1).strip());
+    return count == null || count < 0 || count > MAX_COUNT ? 0 : count;
+  }
+
+  void write(int count) throws IOException {
+    file().replace(count + "\n");
+  }
+
+  void delete() throws IOException {
+    if (Files.deleteIfExists(file().path())) new DurableFolder(root).sync();
+  }
+
+  private DurableFile file() {
+    return new DurableFile(root.resolve("known-start"));
+  }
+}
