@@ -19,15 +19,27 @@ public final class TrueHistory {
 
   private final List<Version> versions = new ArrayList<>();
   private final List<Events> seenByWriter = new ArrayList<>();
+  private final List<Events> readByWriter = new ArrayList<>();
   private final Map<Dot, Integer> numbers = new HashMap<>();
 
   /** Records a new write and returns its number. It fails if the dot was used before. */
   public int add(Version version, Events seen) {
+    return add(version, seen, seen);
+  }
+
+  /**
+   * The same for a write that also supersedes versions over which it wins by last-write-wins. One
+   * of those can have an equal time, and a lower dot.
+   *
+   * @param read the part of {@code seen} that its client had read
+   */
+  public int add(Version version, Events seen, Events read) {
     int number = versions.size();
     Integer earlier = numbers.putIfAbsent(version.dot(), number);
     if (earlier != null) fail("write %d has the dot %s too", earlier, version.dot());
     versions.add(version);
     seenByWriter.add(seen);
+    readByWriter.add(read);
     return number;
   }
 
@@ -98,8 +110,10 @@ public final class TrueHistory {
         boolean supersedes = versions.get(a).supersedes(versions.get(b));
         if (exact ? supersedes != hadSeen : supersedes && !hadSeen)
           fail("%d had seen %d: %s, supersedes it: %s; %s", a, b, hadSeen, supersedes, story);
-        if (hadSeen && versions.get(a).time().compareTo(versions.get(b).time()) <= 0)
-          fail("%d had seen %d and is not later; %s", a, b, story);
+        int order = versions.get(a).time().compareTo(versions.get(b).time());
+        if (order == 0 && !readByWriter.get(a).contains(b))
+          order = versions.get(a).dot().compareTo(versions.get(b).dot());
+        if (hadSeen && order <= 0) fail("%d had seen %d and is not later; %s", a, b, story);
       }
     }
   }

@@ -128,7 +128,7 @@ final class KeyHistory {
     Events seen =
         request.hasContext() ? request.seenVersions() : seenWithoutContext(before, version);
     Events past = updates.isPresent() ? coveredBy(before) : seen.and(losersOf(before, version));
-    add(version, past);
+    add(version, past, updates.isPresent() ? past : seen);
     requests.created(request, version);
     updates.ifPresent(
         it ->
@@ -146,9 +146,9 @@ final class KeyHistory {
   }
 
   /** Records a new version. It fails if the dot was used before. */
-  private void add(Version version, Events seen) {
+  private void add(Version version, Events past, Events read) {
     try {
-      history.add(version, seen);
+      history.add(version, past, read);
     } catch (AssertionError e) {
       throw broken("I2: the dot " + version.dot() + " is used twice");
     }
