@@ -94,6 +94,7 @@ public final class SessionClients implements Clients {
     sessions.put(key, session);
     int seconds = random.between(1, 3);
     var time = HybridTime.ofMillis(world.trueMillis());
+    world.disturbances.onClockRead(time.millis());
     boolean hasTie = random.chance(400);
     boolean hasCopies = !hasTie && random.chance(600);
     Login first = login(seconds, hasTie || hasCopies ? repeat(time) : WriteIdentity.NONE);
