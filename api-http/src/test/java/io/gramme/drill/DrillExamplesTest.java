@@ -30,6 +30,7 @@ class DrillExamplesTest {
         "a hint keeps a hidden sibling | 65 stop/one/a/58 write/values/a/60 start/one/a/1",
         "an import finds a key with hidden siblings equal | 1001 restore-into/own/a/29",
         "a mirror meets the values of clients | 1004 mirror/interrupted/a/14 new-ring/beside/a/40 mirror/once/b/87",
+        "a restored disk follows an empty one | 2008 restore-node/later/a/56 wipe/one/a/72 old-disk/latest/a/25",
         "a member gets the backup of a ring that runs | 1000 stop/one/a/52 restore-into/new/a/82 backup/all/b/7 restore-node/at-once/a/61",
       })
   void findsNoFaultInSequenceThatHadOne(String fault, String steps, @TempDir Path work) {

@@ -330,8 +330,10 @@ final class DirectoryState implements DamageReporter {
    */
   synchronized boolean repairIfCopied(long knownStart, long knownMark) {
     lostData.onKnownStart(knownStart);
-    // The previous start has already requested the repair for the start that this one exceeds.
-    if (knownStart > previousStart && knownStart <= exceededStart) lostData.record();
+    // The previous start has already requested the repair for the start that this one exceeds. Its
+    // own count can equal that of the other start.
+    if (exceededStart > 0 && knownStart >= previousStart && knownStart <= exceededStart)
+      lostData.record();
     boolean isOurs =
         knownStart <= Math.max(previousStart, exceededStart)
             || knownStart >= identity().startCount();

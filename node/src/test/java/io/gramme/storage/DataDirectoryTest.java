@@ -188,6 +188,21 @@ class DataDirectoryTest {
   }
 
   @Test
+  void reportsLostDataIfAnotherDirectoryHasHadAnEqualCount() {
+    startedAt(100, data).close();
+    int known;
+    try (DataDirectory refused = startedAt(101, data)) {
+      refused.completeRepair(100);
+      known = refused.startCount();
+      refused.exceedStart(known);
+    }
+    try (DataDirectory restarted = startedAt(102, data)) {
+      assertThat(restarted.repairIfCopied(known, 0)).as("a further restart").isFalse();
+      assertThat(restarted.lostDataMillis()).isPositive();
+    }
+  }
+
+  @Test
   void copyThatExceedsKnownStartContinuesNoDot() {
     long incarnation;
     try (DataDirectory copy = startedAt(100, data)) {
