@@ -64,7 +64,7 @@ public record AntiEntropyStatus(
    * Two replicas of a partition.
    *
    * @param isRunning whether the node compares them now
-   * @param isDue whether the next comparison is urgent
+   * @param isDue whether a comparison is urgent, or follows the return of the peer
    * @param lastEqualMillis the time at which a session last left both equal; -1 if none has
    */
   public record Pair(

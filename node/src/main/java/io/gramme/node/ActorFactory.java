@@ -439,7 +439,7 @@ final class ActorFactory {
             new FilledReplicasFile(dependencies.settings().dataDirectory()),
             lateRecords,
             dependencies.settings().repair().antiEntropy(),
-            () -> !dependencies.view().hints().isEmpty(),
+            dependencies.view()::hints,
             dependencies.view()::publishAntiEntropy));
   }
 

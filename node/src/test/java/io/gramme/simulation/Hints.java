@@ -34,6 +34,7 @@ public final class Hints implements DamageReporter {
   /** The messages of all these actors, in the order in which they were sent. */
   private final Queue<Runnable> mail = new ArrayDeque<>();
 
+  private HintsView view = HintsView.NONE;
   private boolean isReading;
   private boolean hasRepaired;
   private boolean areAllRefused;
@@ -63,7 +64,12 @@ public final class Hints implements DamageReporter {
         new Mailbox<HintBuffers.Command>().start(host -> HintBuffers.create(dependencies, host));
   }
 
+  HintsView view() {
+    return view;
+  }
+
   private void onView(HintsView view) {
+    this.view = view;
     hasRepaired = view.pendingRepairs().isEmpty();
     areAllRefused = view.hints() > 0 && view.document().deliverable() == 0;
   }

@@ -13,6 +13,7 @@ import io.gramme.replica.vnode.Vnode;
 import io.gramme.replica.vnode.Voters;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol;
 import io.gramme.replica.vnode.protocol.TransferProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
 import io.gramme.replica.vnode.protocol.VoteProtocol;
 import io.gramme.storage.Loss;
@@ -64,6 +65,10 @@ public final class Replica implements DamageReporter {
   final Fences fences = new Fences();
   private final List<Store> stores = new ArrayList<>();
   private final List<Consumer<Command>> vnodes = new ArrayList<>();
+
+  /** The metric of a node, because all simulated processes share their statistics. */
+  long hintsReceived;
+
   private boolean isServing;
 
   Replica(NodeProcess process) {
@@ -148,6 +153,8 @@ public final class Replica implements DamageReporter {
       return;
     }
     if (command instanceof MaintenanceProtocol.SyncMatching) machine.disks.onConfirmation();
+    if (command instanceof VnodeProtocol.Merge it && it.cause() == VnodeProtocol.MergeCause.HANDOFF)
+      hintsReceived++;
     Messages.note(machine, command);
     world.observers.serve(process, command, this::serve);
     if (command instanceof TransferProtocol.CleanUpRecords) searches.onCleanup();

@@ -38,6 +38,7 @@ public enum Metric {
   MESSAGES_TOO_LARGE(Kind.COUNTED, "Messages to other nodes dropped because of their size."),
   HINTS_KEPT(Kind.COUNTED, "Stored hints."),
   HINTS_DELIVERED(Kind.COUNTED, "Delivered hints."),
+  HINTS_RECEIVED(Kind.COUNTED, "Hints that have reached a replica of this node."),
   RANGE_REPAIRS_REQUIRED(Kind.COUNTED, "Partitions that began to require a range repair."),
   RANGES_REPAIRED(Kind.COUNTED, "Completed range repairs."),
   ANTI_ENTROPY_SESSIONS(Kind.COUNTED, "Anti-entropy sessions that this node began."),

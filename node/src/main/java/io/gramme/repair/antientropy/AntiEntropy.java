@@ -13,6 +13,7 @@ import io.gramme.platform.admission.Admission;
 import io.gramme.platform.stats.Metric;
 import io.gramme.repair.antientropy.SessionOutcome.Ending;
 import io.gramme.replica.hints.HintProtocol;
+import io.gramme.replica.hints.HintsView;
 import io.gramme.replica.vnode.ThisNode;
 import io.gramme.replica.vnode.VerifiedReplicas;
 import io.gramme.replica.vnode.Vnodes;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -92,7 +92,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
    *
    * @param vnodes ref of this node's vnodes
    * @param verified the verified partitions, which the vnodes read
-   * @param hasHints whether this node stores hints or range repairs
+   * @param hints returns the hints and range repairs that this node stores
    * @param view receives each new view
    */
   public record Dependencies(
@@ -104,7 +104,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
       FilledReplicasFile filledFile,
       LateRecords lateRecords,
       AntiEntropySettings settings,
-      BooleanSupplier hasHints,
+      Supplier<HintsView> hints,
       Consumer<AntiEntropyView> view) {}
 
   private final Dependencies dependencies;
@@ -222,7 +222,9 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
 
   private Behavior<Command> onTickDue(TickDue message) {
     sessions.onLateRecords(dependencies.lateRecords().take());
-    if (sessions.onTick(dependencies.hasHints().getAsBoolean())) publish();
+    HintsView hints = dependencies.hints().get();
+    sessions.onHints(hints, node.stats().total(Metric.HINTS_RECEIVED));
+    if (sessions.onTick(!hints.isEmpty())) publish();
     dependencies.filledFile().store(filled);
     return this;
   }

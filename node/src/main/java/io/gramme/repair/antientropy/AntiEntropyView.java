@@ -50,7 +50,7 @@ public record AntiEntropyView(
    * The state of one pair of replicas.
    *
    * @param running whether this node compares them now
-   * @param isDue whether the next comparison is urgent
+   * @param isDue whether a comparison is urgent, or follows the return of the peer
    * @param lastEqualMillis wall clock time at which a session of this node last left both replicas
    *     equal; -1 if none has since the node started
    * @param last outcome of the last session

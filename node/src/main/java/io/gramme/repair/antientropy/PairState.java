@@ -10,6 +10,9 @@ final class PairState {
 
   private static final int MAX_DOUBLINGS = 20;
 
+  /** Neither a peer that comes and goes nor hints that never end may prevent a comparison. */
+  static final int MAX_POSTPONEMENTS = 10;
+
   private final ReplicaPair pair;
   private int minReplicas;
   private boolean startsSessions;
@@ -18,6 +21,8 @@ final class PairState {
   private long startedAt;
   private long comparedAt;
   private long requestedAt;
+  private long returnedAt;
+  private int postponements;
 
   private long dueMillis;
   private long notBeforeMillis;
@@ -72,6 +77,22 @@ final class PairState {
     requestedAt = sequence;
   }
 
+  /** Whether the peer has returned since the last comparison. */
+  boolean hasPeerReturned() {
+    return returnedAt > comparedAt;
+  }
+
+  void onPeerReturned(long sequence) {
+    returnedAt = sequence;
+  }
+
+  /** Moves the next session to this time, unless it is urgent or was postponed too often. */
+  void postpone(long millis) {
+    if (postponements == MAX_POSTPONEMENTS) return;
+    postponements++;
+    dueMillis = millis;
+  }
+
   /** The peer is reachable again, so earlier failures do not delay the next session. */
   void resetBackoff() {
     failures = 0;
@@ -107,14 +128,16 @@ final class PairState {
       comparedAt = startedAt;
       lastEqualMillis = nowMillis;
       notBeforeMillis = 0;
-      dueMillis = nowMillis + (long) (settings.every().toMillis() * (0.75 + random / 2));
+      postponements = 0;
+      if (!hasPeerReturned())
+        dueMillis = nowMillis + (long) (settings.every().toMillis() * (0.75 + random / 2));
     } else if (outcome.ending() == Ending.KEY_LIMIT_REACHED) {
       failures = 0;
       notBeforeMillis = nowMillis;
       requestedAt = sequence;
     } else {
       notBeforeMillis = nowMillis + (long) (backoffMillis(settings) * (0.5 + random));
-      dueMillis = nowMillis;
+      if (returnedAt < startedAt) dueMillis = nowMillis;
       failures++;
     }
   }

@@ -11,6 +11,7 @@ import io.gramme.core.ring.RingId;
 import io.gramme.documents.AntiEntropyStatus;
 import io.gramme.repair.antientropy.AntiEntropyView.PairView;
 import io.gramme.replica.hints.HintProtocol;
+import io.gramme.replica.hints.HintsView;
 import io.gramme.replica.vnode.VerifiedReplicas;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import java.time.Duration;
@@ -87,6 +88,7 @@ public final class RunningSessions<S> {
   private RaisedReplicas raised = RaisedReplicas.NONE;
   private int ticksUntilRepeat;
   private long lastSession;
+  private long hintsReceived;
   private boolean hasChanged = true;
 
   public RunningSessions(Dependencies dependencies, Ports<S> ports) {
@@ -124,7 +126,8 @@ public final class RunningSessions<S> {
 
   /** The reachable peers have changed. */
   public void onPeers(Set<NodeId> reachable) {
-    scheduler.onPeers(reachable);
+    scheduler.onPeers(reachable, now(), dependencies.random());
+    hasChanged = true;
     for (Running<S> running : sessions.values())
       if (!reachable.contains(running.pair().peer())) ports.tellPeerLost(running.session());
     beginDue();
@@ -226,6 +229,22 @@ public final class RunningSessions<S> {
   }
 
   /**
+   * Lets the comparisons with returned peers wait while hints remain. Precedes each {@link
+   * #onTick}.
+   *
+   * @param stored the hints that this node stores for others
+   * @param received the number of hints that its replicas have received since its start
+   */
+  public void onHints(HintsView stored, long received) {
+    boolean isReceiving = received != hintsReceived;
+    hintsReceived = received;
+    scheduler.onHints(
+        peer -> isReceiving || stored.mayHaveHintsFor(peer),
+        now() + 2 * TICK.toMillis(),
+        dependencies.random());
+  }
+
+  /**
    * Returns whether the {@link #view} has changed since the last tick.
    *
    * @param hasHints whether this node stores hints or range repairs; their keys may be missing in
@@ -263,7 +282,7 @@ public final class RunningSessions<S> {
               each.pair().partition(),
               each.pair().peer(),
               each.isRunning(),
-              each.isUrgent(),
+              each.isUrgent() || each.hasPeerReturned(),
               each.lastEqualMillis(),
               each.last()));
     }

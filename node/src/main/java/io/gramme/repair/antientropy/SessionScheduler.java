@@ -17,16 +17,20 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
  * Decides which pair of replicas to compare next.
  *
- * <p>A pair is <i>urgent</i> if its peer became reachable, if a partition of this node is
- * unverified or needs a repair, or if the ring has changed. Urgent pairs come first. Regular
- * sessions follow, about one per pair in {@link Settings#every}, at random times. The node that is
- * earlier in the preference list starts them. After a failure, the pair waits for a growing
- * backoff.
+ * <p>A pair is <i>urgent</i> if a partition of this node is unverified or needs a repair, or if the
+ * ring has changed. Urgent pairs come first. Regular sessions follow, about one per pair in {@link
+ * Settings#every}, at random times. The node that is earlier in the preference list starts them.
+ * After a failure, the pair waits for a growing backoff.
+ *
+ * <p>When a peer becomes reachable, its regular sessions follow soon, but after the hints. Earlier
+ * sessions would send the keys of the hints a second time. Whatever depends on a comparison makes
+ * it urgent, and so never waits for hints.
  *
  * <p>During a transfer, all old and new replicas of the partition are compared with each other. The
  * exception is a new replica that does not store the partition yet: everything in it would differ.
@@ -35,6 +39,9 @@ import java.util.random.RandomGenerator;
  * <p>Time and random numbers are arguments. Not thread-safe.
  */
 public final class SessionScheduler {
+
+  /** Hints begin to flow within two seconds after a return, and most have arrived by this time. */
+  private static final long WAIT_FOR_HINTS_MILLIS = 10_000;
 
   /**
    * The frequency and the number of sessions.
@@ -49,6 +56,12 @@ public final class SessionScheduler {
       if (every.toMillis() < 1 || shortestBackoff.toMillis() < 1 || sessionsLimit < 1)
         throw new IllegalArgumentException(
             every + ", " + shortestBackoff + ", " + sessionsLimit + " sessions");
+    }
+
+    /** One postponement: from 10 to 40 s, and less if regular sessions are frequent. */
+    long waitForHintsMillis(RandomGenerator random) {
+      long shortest = Math.min(WAIT_FOR_HINTS_MILLIS, every.toMillis() / 60);
+      return (long) (shortest * (1 + 3 * random.nextDouble()));
     }
   }
 
@@ -125,7 +138,7 @@ public final class SessionScheduler {
   }
 
   /** Sets the reachable peers. */
-  public void onPeers(Set<NodeId> peers) {
+  public void onPeers(Set<NodeId> peers, long nowMillis, RandomGenerator random) {
     Set<NodeId> returned = new HashSet<>(peers);
     returned.removeAll(reachable);
     reachable = Set.copyOf(peers);
@@ -133,8 +146,26 @@ public final class SessionScheduler {
     for (PairState state : states.values()) {
       if (returned.contains(state.pair().peer())) {
         state.resetBackoff();
-        if (state.startsSessions()) state.request(sequence);
+        if (state.startsSessions()) {
+          state.onPeerReturned(sequence);
+          state.postpone(nowMillis + settings.waitForHintsMillis(random));
+        }
       }
+      schedule(state);
+    }
+  }
+
+  /**
+   * Postpones the sessions that follow the return of a peer again, if they would begin soon.
+   *
+   * @param hintsRemain whether hints are still on their way to the peer or to this node
+   * @param soonMillis the latest time of the next call
+   */
+  void onHints(Predicate<NodeId> hintsRemain, long soonMillis, RandomGenerator random) {
+    for (Slot slot : regular.stream().takeWhile(it -> it.millis() <= soonMillis).toList()) {
+      PairState state = states.get(slot.pair());
+      if (!state.hasPeerReturned() || !hintsRemain.test(slot.pair().peer())) continue;
+      state.postpone(soonMillis + settings.waitForHintsMillis(random));
       schedule(state);
     }
   }

@@ -14,6 +14,7 @@ import io.gramme.replica.vnode.protocol.VnodeProtocol.Get;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.KeyRead;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.LaterVersionFound;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Merge;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.MergeCause;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Stored;
@@ -116,6 +117,7 @@ final class RecordCommands {
   }
 
   void onMerge(Merge merge) {
+    if (merge.cause() == MergeCause.HANDOFF) node.stats().count(Metric.HINTS_RECEIVED);
     node.clock().observe(merge.siblings().latestTime());
     withRecord(
         merge,

@@ -40,7 +40,7 @@ class SessionSchedulerProperties {
     Map<Integer, Long> lossSteps = new HashMap<>();
     for (long step = 1; step <= 400; step++) {
       long now = step * SECOND;
-      if (random.nextInt(20) == 0) scheduler.onPeers(somePeers(random));
+      if (random.nextInt(20) == 0) scheduler.onPeers(somePeers(random), now, random);
       if (random.nextInt(20) == 0) lossSteps.put(random.nextInt(8), step);
       for (int partition : lossSteps.keySet()) {
         int count = lossSteps.get(partition).intValue();
@@ -73,7 +73,7 @@ class SessionSchedulerProperties {
       NodeId node = new NodeId(name);
       SessionScheduler scheduler = new SessionScheduler(node, SETTINGS);
       scheduler.onRing(RING, 0, random);
-      scheduler.onPeers(others(node));
+      scheduler.onPeers(others(node), 0, random);
       schedulers.put(node, scheduler);
     }
     Map<Set<Object>, Long> last = new HashMap<>();

@@ -23,6 +23,10 @@ class SessionSchedulerTest {
   private static final NodeId BOB = new NodeId("bob");
   private static final NodeId CAT = new NodeId("cat");
   private static final long HOUR = Duration.ofHours(1).toMillis();
+
+  /** The longest postponement. */
+  private static final long WAIT = 40_000;
+
   private static final SessionScheduler.Settings SETTINGS =
       new SessionScheduler.Settings(Duration.ofHours(1), 2, Duration.ofSeconds(1));
 
@@ -46,7 +50,7 @@ class SessionSchedulerTest {
   @Test
   void startsSessionImmediatelyAfterClockWasTurnedBack() {
     scheduler.onRing(ring(3, "ann", "bob"), 3 * HOUR, random);
-    scheduler.onPeers(Set.of(BOB));
+    scheduler.onPeers(Set.of(BOB), 3 * HOUR, random);
     List<Begin> begun = scheduler.begin(0);
     assertThat(begun).isNotEmpty();
     for (Begin begin : begun)
@@ -58,7 +62,7 @@ class SessionSchedulerTest {
   @Test
   void verifiesPartitionAfterComparisonWithAllPrimaries() {
     scheduler.onRing(ring(3, "ann", "bob", "cat"), 0, random);
-    scheduler.onPeers(Set.of(BOB, CAT));
+    scheduler.onPeers(Set.of(BOB, CAT), 0, random);
     finishAll(0);
     assertThat(scheduler.onUnverified(0, 1)).isFalse();
     List<Begin> begun = scheduler.begin(0);
@@ -76,23 +80,23 @@ class SessionSchedulerTest {
   @Test
   void replicasAreFilledOnlyAfterComparisonsWithAllMembersReachable() {
     scheduler.onRing(ring(3, "ann", "bob", "cat"), 0, random);
-    scheduler.onPeers(Set.of(BOB));
+    scheduler.onPeers(Set.of(BOB), 0, random);
     scheduler.onReplicas(3, true, 0, random);
     assertThat(scheduler.onUnfilled()).isFalse();
     finishAll(0);
-    scheduler.onPeers(Set.of(BOB, CAT));
+    scheduler.onPeers(Set.of(BOB, CAT), 0, random);
     assertThat(scheduler.onUnfilled()).isFalse();
     finishAll(0);
-    scheduler.onPeers(Set.of(BOB));
+    scheduler.onPeers(Set.of(BOB), 0, random);
     assertThat(scheduler.onUnfilled()).isFalse();
-    scheduler.onPeers(Set.of(BOB, CAT));
+    scheduler.onPeers(Set.of(BOB, CAT), 0, random);
     assertThat(scheduler.onUnfilled()).isTrue();
   }
 
   @Test
   void startsThoroughSessionsAfterBucketRaisedReplicas() {
     scheduler.onRing(ring(2, "ann", "bob", "cat"), 0, random);
-    scheduler.onPeers(Set.of(BOB, CAT));
+    scheduler.onPeers(Set.of(BOB, CAT), 0, random);
     finishAll(0);
     scheduler.onReplicas(3, true, 0, random);
     Set<ReplicaPair> compared = new HashSet<>();
@@ -114,7 +118,7 @@ class SessionSchedulerTest {
   @Test
   void doesNotVerifyPartitionBySessionBeforeLoss() {
     scheduler.onRing(ring(2, "ann", "bob"), 0, random);
-    scheduler.onPeers(Set.of(BOB));
+    scheduler.onPeers(Set.of(BOB), 0, random);
     finishAll(0);
     scheduler.onUnverified(0, 1);
     List<Begin> begun = scheduler.begin(0);
@@ -129,7 +133,7 @@ class SessionSchedulerTest {
   @Test
   void completesRangeRepairAfterLaterComparison() {
     scheduler.onRing(ring(2, "ann", "bob"), 0, random);
-    scheduler.onPeers(Set.of(BOB));
+    scheduler.onPeers(Set.of(BOB), 0, random);
     finishAll(0);
     long asked = scheduler.requestComparison(3);
     assertThat(scheduler.isComparedSince(3, asked)).isFalse();
@@ -149,10 +153,10 @@ class SessionSchedulerTest {
   @Test
   void startsNoSessionWithUnreachablePeer() {
     scheduler.onRing(ring(3, "ann", "bob", "cat"), 0, random);
-    scheduler.onPeers(Set.of(BOB));
+    scheduler.onPeers(Set.of(BOB), 0, random);
     scheduler.requestComparison(0);
     assertThat(drain(0)).extracting(ReplicaPair::peer).containsOnly(BOB);
-    scheduler.onPeers(Set.of(CAT));
+    scheduler.onPeers(Set.of(CAT), 0, random);
     assertThat(drain(0))
         .contains(new ReplicaPair(0, CAT))
         .extracting(ReplicaPair::peer)
@@ -160,26 +164,53 @@ class SessionSchedulerTest {
   }
 
   @Test
-  void comparesReturnedPeerImmediately() {
+  void comparesEachPairOnceAfterReturnOfPeer() {
     Ring ring = ring(3, "ann", "bob", "cat");
     scheduler.onRing(ring, 0, random);
     SessionScheduler bobs = new SessionScheduler(BOB, SETTINGS);
     bobs.onRing(ring, 0, random);
-    scheduler.onPeers(Set.of(BOB));
-    bobs.onPeers(Set.of(ANN));
-    List<Integer> byAnn = drain(scheduler, 0).stream().map(ReplicaPair::partition).toList();
-    List<Integer> byBob = drain(bobs, 0).stream().map(ReplicaPair::partition).toList();
+    scheduler.onPeers(Set.of(BOB), 0, random);
+    bobs.onPeers(Set.of(ANN), 0, random);
+    assertThat(drain(9_999)).isEmpty();
+    List<Integer> byAnn = drain(scheduler, WAIT).stream().map(ReplicaPair::partition).toList();
+    List<Integer> byBob = drain(bobs, WAIT).stream().map(ReplicaPair::partition).toList();
     assertThat(byAnn).doesNotContainAnyElementsOf(byBob);
     assertThat(byAnn.size() + byBob.size()).isEqualTo(8);
   }
 
   @Test
+  void comparesPeerThatComesAndGoes() {
+    scheduler.onRing(ring(2, "ann", "bob"), 0, random);
+    List<ReplicaPair> compared = new ArrayList<>();
+    for (long now = 0; now <= PairState.MAX_POSTPONEMENTS * WAIT; now += 5_000) {
+      scheduler.onPeers(Set.of(), now, random);
+      scheduler.onPeers(Set.of(BOB), now, random);
+      compared.addAll(drain(now));
+    }
+    assertThat(Set.copyOf(compared)).hasSize(4);
+  }
+
+  /** That session may have read the peer before it missed writes. */
+  @Test
+  void comparesAgainAfterReturnDuringSession() {
+    scheduler.onRing(ring(2, "ann", "bob"), 0, random);
+    scheduler.onPeers(Set.of(BOB), 0, random);
+    List<Begin> begun = scheduler.begin(WAIT);
+    scheduler.onPeers(Set.of(), WAIT, random);
+    scheduler.onPeers(Set.of(BOB), WAIT, random);
+    scheduler.onEnded(begun.get(0).pair(), outcome(Ending.COMPLETE, 0), WAIT, random);
+    scheduler.onEnded(begun.get(1).pair(), outcome(Ending.NO_ANSWER, 0), WAIT, random);
+    assertThat(drain(WAIT + 9_999)).isEmpty();
+    assertThat(drain(2 * WAIT)).hasSize(4);
+  }
+
+  @Test
   void doublesBackoffAfterEachFailure() {
     scheduler.onRing(ring(2, "ann", "bob"), 0, random);
-    scheduler.onPeers(Set.of(BOB));
-    finishAll(0);
+    scheduler.onPeers(Set.of(BOB), 0, random);
+    finishAll(WAIT);
     scheduler.requestComparison(0);
-    long now = 0;
+    long now = WAIT;
     List<Long> tries = new ArrayList<>();
     while (tries.size() < 6) {
       for (Begin begin : scheduler.begin(now)) {
@@ -196,12 +227,12 @@ class SessionSchedulerTest {
   void addsPairsForKeysWithMoreReplicas() {
     Ring ring = ring(2, "ann", "bob", "cat");
     scheduler.onRing(ring, 0, random);
-    scheduler.onPeers(Set.of(BOB, CAT));
+    scheduler.onPeers(Set.of(BOB, CAT), 0, random);
     assertThat(scheduler.primaryPartitions()).hasSizeLessThan(8);
-    ReplicaPair first = scheduler.begin(0).get(0).pair();
+    ReplicaPair first = scheduler.begin(WAIT).get(0).pair();
     scheduler.onEnded(first, outcome(Ending.COMPLETE, 3), 0, random);
     assertThat(scheduler.primaryPartitions()).hasSize(8);
-    assertThat(drain(0)).hasSizeGreaterThanOrEqualTo(8);
+    assertThat(drain(WAIT)).hasSizeGreaterThanOrEqualTo(8);
   }
 
   @Test
@@ -215,7 +246,7 @@ class SessionSchedulerTest {
   @Test
   void comparesOnlyKeysForWhichBothNodesArePrimaries() {
     scheduler.onRing(ring(3, "ann", "bob", "cat"), 0, random);
-    scheduler.onPeers(Set.of(BOB, CAT));
+    scheduler.onPeers(Set.of(BOB, CAT), 0, random);
     for (int p = 0; p < 8; p++) scheduler.requestComparison(p);
     List<NodeId> order = ring(3, "ann", "bob", "cat").preferenceList(0);
     for (Begin begin : scheduler.begin(0)) {

@@ -46,7 +46,7 @@ class SessionSchedulerTransferTest {
   void doesNotCompareNewReplicaBeforeItsTransfer() {
     SessionScheduler scheduler = new SessionScheduler(ANN, SETTINGS);
     scheduler.onRing(BEFORE, 0, random);
-    scheduler.onPeers(Set.of(BOB, CAT));
+    scheduler.onPeers(Set.of(BOB, CAT), 0, random);
     assertThat(scheduler.onRing(AFTER, 0, random)).isEmpty();
     assertThat(peersBegun(scheduler, 2 * HOUR)).doesNotContain(CAT);
 
@@ -59,7 +59,7 @@ class SessionSchedulerTransferTest {
     SessionScheduler scheduler = new SessionScheduler(CAT, SETTINGS);
     SortedSet<Integer> gained = scheduler.onRing(AFTER, 0, random);
     assertThat(gained).contains(MOVING).isEqualTo(scheduler.primaryPartitions());
-    scheduler.onPeers(Set.of(ANN, BOB));
+    scheduler.onPeers(Set.of(ANN, BOB), 0, random);
     assertThat(scheduler.onUnverified(MOVING, 1)).isFalse();
     assertThat(scheduler.begin(2 * HOUR)).isEmpty();
 
@@ -88,7 +88,7 @@ class SessionSchedulerTransferTest {
             .orElseThrow();
     SessionScheduler scheduler = new SessionScheduler(CAT, SETTINGS);
     scheduler.onRing(both, 0, random);
-    scheduler.onPeers(Set.of(ANN, BOB, dan));
+    scheduler.onPeers(Set.of(ANN, BOB, dan), 0, random);
     long since = scheduler.requestComparison(moving);
     scheduler.begin(0).forEach(each -> scheduler.onEnded(each.pair(), complete(), 0, random));
     assertThat(scheduler.isComparedSince(moving, since)).isTrue();

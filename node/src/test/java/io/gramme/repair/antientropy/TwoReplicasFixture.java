@@ -23,6 +23,7 @@ import io.gramme.platform.stats.NodeStats;
 import io.gramme.repair.WorkerActor;
 import io.gramme.repair.scanning.ScanPlan;
 import io.gramme.repair.scanning.ScanRunner;
+import io.gramme.replica.hints.HintsView;
 import io.gramme.replica.vnode.Fences;
 import io.gramme.replica.vnode.MemoryVnodes;
 import io.gramme.replica.vnode.TestNodes;
@@ -39,6 +40,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -121,7 +123,7 @@ public abstract class TwoReplicasFixture {
                     lateRecords,
                     new NodeSettings.AntiEntropySettings(
                         Duration.ofMinutes(10), 4, 64, 1 << 18, TIMEOUT),
-                    () -> false,
+                    () -> new HintsView(true, false, new TreeMap<>(), new TreeMap<>(), 0, 0),
                     view::set)),
             AntiEntropy.PATH);
     antiEntropy.tell(new AntiEntropy.RingChanged(ring()));

@@ -26,6 +26,7 @@ import io.gramme.repair.antientropy.FilledReplicasFile;
 import io.gramme.repair.antientropy.LateRecords;
 import io.gramme.repair.enrolment.Enrolments;
 import io.gramme.repair.transfer.TransfersView.Phase;
+import io.gramme.replica.hints.HintsView;
 import io.gramme.replica.vnode.Fences;
 import io.gramme.replica.vnode.MemoryVnodes;
 import io.gramme.replica.vnode.TestNodes;
@@ -46,6 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -366,7 +368,7 @@ class TransfersTest {
             new FilledReplicasFile(root),
             new LateRecords(Optional::empty),
             settings,
-            () -> false,
+            () -> new HintsView(true, false, new TreeMap<>(), new TreeMap<>(), 0, 0),
             seen -> {}));
   }
 
