@@ -9,8 +9,11 @@ import io.gramme.cluster.liveness.Bootstrap;
 import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.cluster.liveness.OwnDisk;
 import io.gramme.cluster.liveness.PeerMonitor;
+import io.gramme.cluster.liveness.PeerProbe;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.liveness.PortCheck;
+import io.gramme.cluster.liveness.RepeatingProbe;
+import io.gramme.cluster.liveness.RunningClock;
 import io.gramme.cluster.ringstate.RingGossip;
 import io.gramme.cluster.ringstate.RingKeeper;
 import io.gramme.cluster.ringstate.RingProtocol;
@@ -344,7 +347,7 @@ final class ActorFactory {
     return RingKeeper.create(
         new RingKeeper.Dependencies(
             dependencies.self(),
-            faults.over(dependencies.peerClients().probe()),
+            probe(),
             this::report,
             node.wallMillis(),
             this::isJournalFull,
@@ -398,6 +401,11 @@ final class ActorFactory {
         blocking);
   }
 
+  private PeerProbe probe() {
+    return new RepeatingProbe(
+        faults.over(dependencies.peerClients().probe()), RunningClock.OF_PROCESS);
+  }
+
   Behavior<PeerMonitor.Command> peerMonitor(OwnDisk disk, ActorRef<RingGossip.Command> gossip) {
     NodeSettings settings = dependencies.settings();
     return PeerMonitor.create(
@@ -408,13 +416,13 @@ final class ActorFactory {
                 settings.bootstrap().joinTimeout(),
                 UUID.randomUUID().toString()),
             dependencies.self(),
-            faults.over(dependencies.peerClients().probe()),
+            probe(),
             PortCheck::isRefused,
             disk,
             dependencies.directory().syncMarks()::own,
             dependencies.view()::formats,
             settings.bootstrap().probeEvery(),
-            () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+            RunningClock.OF_PROCESS,
             peers -> guardian.tell(new NodeGuardian.PeersPublished(peers)),
             dependencies.view()::publishSelf,
             answers -> {

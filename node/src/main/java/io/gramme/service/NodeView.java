@@ -7,6 +7,7 @@ import io.gramme.cluster.liveness.Lateness;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.liveness.ProbeAnswer;
+import io.gramme.cluster.liveness.RunningClock;
 import io.gramme.cluster.ringstate.MemberSupport;
 import io.gramme.cluster.ringstate.MembershipStatus;
 import io.gramme.cluster.ringstate.RingState;
@@ -41,7 +42,8 @@ public final class NodeView {
   private final HybridClock clock;
   private final Optional<NodeTls> tls;
   private final WatchedKeys watchedKeys = new WatchedKeys();
-  private final Lateness lateness = new Lateness(System::nanoTime);
+  private final Lateness lateness =
+      new Lateness(System::nanoTime, RunningClock.OF_PROCESS::stalledNanos);
   private volatile Ring ring;
   private volatile RingState state;
   private volatile MembershipStatus membershipStatus = MembershipStatus.UNKNOWN;

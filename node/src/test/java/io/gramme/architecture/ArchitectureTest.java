@@ -196,6 +196,7 @@ class ArchitectureTest {
           "SessionRunner",
           "RangeRepairs",
           "PekkoCluster",
+          "HeartbeatDetector",
           "SeedTasks");
 
   private static DescribedPredicate<JavaClass> arePure() {

@@ -2,6 +2,7 @@ package io.gramme.cluster.catalog;
 
 import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.cluster.liveness.Peers;
+import io.gramme.cluster.liveness.RunningClock;
 import io.gramme.core.model.JournalError;
 import io.gramme.core.model.NodeId;
 import io.gramme.platform.wire.ControlMessage;
@@ -138,6 +139,9 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   /** The time that a node with a whole journal waits for a member to become reachable. */
   private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(5);
 
+  /** After a shorter stall, the peers still reach this node, and have sent it their changes. */
+  private static final Duration LONG_STALL = Duration.ofMillis(1_500);
+
   private static final int SNAPSHOT_EVERY = 200;
 
   /** The number of new peers to compare with at once. Each may send its whole catalog. */
@@ -178,6 +182,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
 
   private Completeness completeness;
   private final CatchUp catchUp = new CatchUp();
+  private long seenStalledNanos = RunningClock.OF_PROCESS.stalledNanos();
 
   public static <C extends Change, S extends Catalog<S, E>, E> Behavior<Command> create(
       CatalogRules<C, S, E> rules, Dependencies<S> dependencies) {
@@ -429,6 +434,9 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   }
 
   private Effect<Adopted<E>, S> onGossipDue(S catalog, GossipDue due) {
+    long stalled = RunningClock.OF_PROCESS.stalledNanos();
+    if (stalled - seenStalledNanos > LONG_STALL.toNanos()) follow(CatchUp::onOwnStall);
+    seenStalledNanos = stalled;
     compareWithNewPeers(catalog);
     turn.next(rules.readers(peers)).ifPresent(peer -> compare(catalog, peer));
     return Effect().none();

@@ -7,7 +7,8 @@ import java.util.Set;
 
 /**
  * Whether a node may lack changes that a majority has made without it. That lasts from the loss of
- * the majority until a peer of the other side has an equal catalog. Not thread-safe.
+ * the majority, or a long stall, until a peer of the other side has an equal catalog. Not
+ * thread-safe.
  */
 final class CatchUp {
 
@@ -37,6 +38,11 @@ final class CatchUp {
   /** The node continues with the peers that it reaches now. */
   void onAlone() {
     if (!hasMajority() && !isBehind()) sameSide = Optional.of(new HashSet<>(reachable));
+  }
+
+  /** The others may have continued without this node, which has noticed no loss of a peer. */
+  void onOwnStall() {
+    if (!others.isEmpty()) sameSide = Optional.of(new HashSet<>());
   }
 
   void onEqualCatalog(NodeId peer) {

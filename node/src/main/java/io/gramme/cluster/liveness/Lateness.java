@@ -76,16 +76,26 @@ public final class Lateness {
   private record Verdict(Set<NodeId> late, long limitNanos) {}
 
   private final LongSupplier nanos;
+  private final LongSupplier stalledNanos;
   private final long startNanos;
   private final Map<NodeId, Node> nodes = new ConcurrentHashMap<>();
   private volatile Map<Work, Verdict> verdicts = Map.of();
   private volatile long validUntil;
+  private long seenStalledNanos;
+
+  /** For a node that never stalls. */
+  public Lateness(LongSupplier nanos) {
+    this(nanos, () -> 0);
+  }
 
   /**
-   * @param nanos a clock that never goes back
+   * @param nanos a clock that never goes back. It runs during stalls, because a response that seems
+   *     to take no time would make a distant node near
+   * @param stalledNanos see {@link RunningClock#stalledNanos}
    */
-  public Lateness(LongSupplier nanos) {
+  public Lateness(LongSupplier nanos, LongSupplier stalledNanos) {
     this.nanos = nanos;
+    this.stalledNanos = stalledNanos;
     startNanos = nanos.getAsLong();
   }
 
@@ -130,8 +140,8 @@ public final class Lateness {
   }
 
   /**
-   * A known node has a new process, whose code is cold. A mere return does not count: after a pause
-   * of this node, all others return.
+   * A known node has a new process, whose code is cold. A mere return does not count: after a
+   * network fault at this node, all others return.
    */
   public void onStarted(NodeId id) {
     Node node = nodes.get(id);
@@ -174,6 +184,7 @@ public final class Lateness {
 
   private synchronized void measure(Node node, ResponseTimes times) {
     long now = now();
+    excuseOwnStall(now);
     node.fastestNanos = Math.min(node.fastestNanos, times.onResponse(now));
     if (now >= validUntil) judge();
   }
@@ -192,10 +203,18 @@ public final class Lateness {
   private synchronized void judge() {
     long now = now();
     if (now < validUntil) return;
+    excuseOwnStall(now);
     Map<Work, Verdict> next = new EnumMap<>(Work.class);
     for (Work work : WORKS) next.put(work, judge(work, now));
     verdicts = next;
     validUntil = now + JUDGE_EVERY_NANOS;
+  }
+
+  private void excuseOwnStall(long now) {
+    long stalled = stalledNanos.getAsLong();
+    if (stalled == seenStalledNanos) return;
+    seenStalledNanos = stalled;
+    for (Node node : nodes.values()) node.times.forEach(it -> it.onOwnStall(now));
   }
 
   private Verdict judge(Work work, long now) {

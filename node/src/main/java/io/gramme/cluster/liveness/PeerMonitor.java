@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.eventstream.EventStream;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -83,7 +84,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
    * @param formats the current formats of this node
    * @param probeEvery the interval of probes; four times as long while the cluster contains the
    *     whole ring
-   * @param upMillis a monotonic clock
+   * @param clock measures the silence of peers; this actor gives it its ticks
    * @param subscriber receives the peers when one appears, disappears or moves
    * @param self receives this node's own answer to probes when it changes
    * @param lastAnswers receives the last answer of each peer when one changes
@@ -101,15 +102,13 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
       LongSupplier syncMark,
       Supplier<FormatVersions> formats,
       Duration probeEvery,
-      LongSupplier upMillis,
+      RunningClock clock,
       Consumer<Peers> subscriber,
       Consumer<ProbeAnswer> self,
       Consumer<SortedMap<NodeId, ProbeAnswer>> lastAnswers,
       BooleanSupplier isNewRing,
       Runnable ready,
       Runnable restart) {}
-
-  private static final Duration PUBLISH_EVERY = Duration.ofMillis(200);
 
   /** The factor between the probe intervals of a whole and an incomplete cluster. */
   private static final int WHOLE_CLUSTER_FACTOR = 4;
@@ -175,7 +174,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
         .getSystem()
         .eventStream()
         .tell(new EventStream.Subscribe<>(QuarantinedEvent.class, quarantined));
-    timers.startTimerWithFixedDelay(new PublishDue(), Duration.ZERO, PUBLISH_EVERY);
+    timers.startTimerWithFixedDelay(new PublishDue(), Duration.ZERO, RunningClock.TICK_EVERY);
     context.getSelf().tell(new ProbesDue());
     publishedAnswer = answer();
     dependencies.self().accept(publishedAnswer);
@@ -193,6 +192,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
         .onMessage(EndpointsChanged.class, this::onEndpointsChanged)
         .onMessage(SystemQuarantined.class, this::onSystemQuarantined)
         .onMessage(MemberChanged.class, this::onMemberChanged)
+        .onSignal(PostStop.class, signal -> onStopped())
         .build();
   }
 
@@ -325,6 +325,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
   }
 
   private Behavior<Command> onPublishDue(PublishDue message) {
+    dependencies.clock().onTick();
     isPublishing = false;
     cluster.spreadChange();
     publish();
@@ -365,6 +366,11 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
         .filter(reported -> PekkoCluster.isPresent(member.status()))
         .ifPresent(reported -> onReported(reported, member));
     publishSoon();
+    return this;
+  }
+
+  private Behavior<Command> onStopped() {
+    dependencies.clock().onTicksEnded();
     return this;
   }
 
@@ -421,7 +427,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
   }
 
   private long now() {
-    return dependencies.upMillis().getAsLong();
+    return dependencies.clock().millis();
   }
 
   private ProbeAnswer answer() {

@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 
 /**
  * Requests the {@link ProbeAnswer} of a node at its HTTP address. Thread-safe. The stage completes
- * within about one second; it is empty if there was no valid answer.
+ * within about two seconds; it is empty if there was no valid answer.
  */
 public interface PeerProbe {
 

@@ -25,6 +25,10 @@ final class ResponseTimes {
 
   private volatile long awaited = NONE;
   private long sentAt;
+
+  /** The time from which the wait counts against the node. */
+  private long owedSince;
+
   private boolean isAwaitedOverdue;
   private boolean hasSample;
   private long last;
@@ -45,6 +49,7 @@ final class ResponseTimes {
   void onSent(long number, long now) {
     awaited = number;
     sentAt = now;
+    owedSince = now;
     isAwaitedOverdue = false;
   }
 
@@ -53,8 +58,16 @@ final class ResponseTimes {
     awaited = NONE;
     hasSample = true;
     last = Math.min(MAX_WAIT, now - sentAt);
-    if (!isAwaitedOverdue) unjudged = Math.max(unjudged, last);
+    if (!isAwaitedOverdue) unjudged = Math.max(unjudged, Math.min(last, now - owedSince));
     return last;
+  }
+
+  /**
+   * The node that measures was stalled, so the response may wait in its own queues. The whole time
+   * still shows the load, and so delays hedges.
+   */
+  void onOwnStall(long now) {
+    owedSince = now;
   }
 
   /** The node is down. Its times say nothing about the load of the others, or its next start. */
@@ -86,7 +99,7 @@ final class ResponseTimes {
     if (unjudged > limit) onOverdue(now);
     else if (unjudged >= 0) overdueInRow = 0;
     unjudged = -1;
-    if (waited(now) > limit && !isAwaitedOverdue) {
+    if (Math.min(waited(now), now - owedSince) > limit && !isAwaitedOverdue) {
       isAwaitedOverdue = true;
       onOverdue(now);
     }

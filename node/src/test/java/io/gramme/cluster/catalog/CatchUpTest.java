@@ -32,6 +32,23 @@ class CatchUpTest {
     assertThat(node.isBehind()).isFalse();
   }
 
+  @Test
+  void isBehindAfterOwnStallUntilPeerHasEqualCatalog() {
+    node.onRing(OTHERS);
+    node.onPeers(OTHERS);
+    node.onOwnStall();
+    assertThat(node.isBehind()).isTrue();
+
+    node.onEqualCatalog(BOB);
+    assertThat(node.isBehind()).isFalse();
+  }
+
+  @Test
+  void isNotBehindAfterStallOfOnlyMember() {
+    node.onOwnStall();
+    assertThat(node.isBehind()).isFalse();
+  }
+
   private void cutOffWithBob() {
     node.onRing(OTHERS);
     node.onPeers(Set.of(BOB, CAT));

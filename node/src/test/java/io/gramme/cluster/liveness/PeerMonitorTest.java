@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.AutoClose;
@@ -41,6 +42,9 @@ class PeerMonitorTest {
       new ConcurrentLinkedQueue<>();
 
   private final CompletableFuture<ProbeAnswer> hasBegun = new CompletableFuture<>();
+
+  private final AtomicLong nanos = new AtomicLong();
+  private final RunningClock clock = new RunningClock(nanos::get);
 
   private final ActorRef<PeerMonitor.Command> ann = kit.spawn(PeerMonitor.create(dependencies()));
 
@@ -80,6 +84,19 @@ class PeerMonitorTest {
             });
   }
 
+  @Test
+  void givesClockItsTicksUntilItStops() {
+    await().until(() -> stallOfNextMinute() > 0);
+    kit.stop(ann);
+    await().until(() -> stallOfNextMinute() == 0);
+  }
+
+  private long stallOfNextMinute() {
+    long before = clock.stalledNanos();
+    nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+    return clock.stalledNanos() - before;
+  }
+
   /** The first round of probes must not run before, so that it has no peer to probe. */
   private void follow() {
     await().until(hasBegun::isDone);
@@ -104,7 +121,7 @@ class PeerMonitorTest {
         () -> 0,
         () -> FormatVersions.OURS,
         ages,
-        System::currentTimeMillis,
+        clock,
         peers -> {},
         hasBegun::complete,
         lastAnswers -> {},

@@ -120,7 +120,7 @@ class QuarantineTest {
         () -> 0,
         () -> FormatVersions.OURS,
         Duration.ofMillis(50),
-        System::currentTimeMillis,
+        new RunningClock(System::nanoTime),
         peers -> {},
         self -> {},
         lastAnswers -> {},
