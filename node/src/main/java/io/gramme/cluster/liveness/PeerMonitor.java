@@ -82,8 +82,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
    * @param disk of this node
    * @param syncMark that of its disk
    * @param formats the current formats of this node
-   * @param probeEvery the interval of probes; four times as long while the cluster contains the
-   *     whole ring
+   * @param probeEvery the shortest interval of probes; see {@link ProbePace}
    * @param clock measures the silence of peers; this actor gives it its ticks
    * @param subscriber receives the peers when one appears, disappears or moves
    * @param self receives this node's own answer to probes when it changes
@@ -110,9 +109,6 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
       Runnable ready,
       Runnable restart) {}
 
-  /** The factor between the probe intervals of a whole and an incomplete cluster. */
-  private static final int WHOLE_CLUSTER_FACTOR = 4;
-
   /**
    * The first round announces this node to its peers. The second receives answers that include it.
    */
@@ -122,6 +118,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
   private final PekkoCluster cluster;
   private final NodeRefs<Command> monitors;
   private final DiskCheck disk;
+  private final ProbePace pace;
   private Bootstrap bootstrap;
   private PeerTable peerTable = PeerTable.NONE;
   private final Suspicions suspicions = new Suspicions();
@@ -158,6 +155,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
     this.cluster = new PekkoCluster(context.getSystem());
     this.monitors = NodeRefs.ofPeers(context.getSelf().path().name(), context.getSystem());
     this.disk = new DiskCheck(dependencies.bootstrapSelf().self(), dependencies.disk());
+    this.pace = new ProbePace(dependencies.probeEvery());
     this.bootstrap = Bootstrap.outside(dependencies.bootstrapSelf());
     ActorRef<ClusterEvent.MemberEvent> events =
         context.messageAdapter(ClusterEvent.MemberEvent.class, MemberChanged::new);
@@ -199,8 +197,12 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
   private Behavior<Command> onProbesDue(ProbesDue message) {
     quarantines.onProbesSent(
         published.byId().values().stream().map(Peers.Peer::address).collect(Collectors.toSet()));
+    Function<PeerAddresses.Entry, ClusterReport> reports = cluster.reports();
+    Map<NodeId, String> due = peerTable.nodesToProbe(turn++, cluster.isMember(), reports, now());
     Map<NodeId, String> nodes =
-        peerTable.nodesToProbe(turn++, cluster.isMember(), cluster.reports(), now());
+        pace.beginsFullRound(now())
+            ? due
+            : peerTable.withoutWell(due, bootstrap.clusterId(), reports);
     List<CompletableFuture<Optional<Probed>>> probes = new ArrayList<>();
     nodes.forEach((node, http) -> probes.add(probe(node, http)));
     CompletionStage<List<Probed>> all =
@@ -259,13 +261,17 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
     publish();
     reachNodesWithoutRing(answers);
     checkReady(results);
-    boolean isWhole = isReady && results.isWhole(bootstrap.clusterId());
-    Duration pause =
-        isWhole
-            ? dependencies.probeEvery().multipliedBy(WHOLE_CLUSTER_FACTOR)
-            : dependencies.probeEvery();
+    Duration pause = pace.pauseAfter(stateAfter(results));
     getContext().scheduleOnce(pause, getContext().getSelf(), new ProbesDue());
     return this;
+  }
+
+  private ProbePace.State stateAfter(Bootstrap.ProbeResults results) {
+    if (!isReady) return ProbePace.State.JOINING;
+    if (results.isWhole(bootstrap.clusterId())) return ProbePace.State.WHOLE;
+    return bootstrap instanceof Bootstrap.Inside
+        ? ProbePace.State.SEARCHING
+        : ProbePace.State.JOINING;
   }
 
   /**

@@ -239,6 +239,30 @@ record PeerTable(
     return chosen.stream().collect(Collectors.toMap(id -> id, all::get));
   }
 
+  /**
+   * Omits the peers that are known to be well: they answer heartbeats, and their current start has
+   * answered a probe from this node's cluster. A large ring omits none, because it probes in turn,
+   * and needs their answers to judge the silence of others.
+   */
+  Map<NodeId, String> withoutWell(
+      Map<NodeId, String> nodes,
+      String clusterId,
+      Function<PeerAddresses.Entry, ClusterReport> reports) {
+    if (endpoints.guests().size() + endpoints.participants().size() > MAX_CONCURRENT_PROBES)
+      return nodes;
+    Map<NodeId, String> others = new TreeMap<>(nodes);
+    addresses
+        .byId()
+        .forEach(
+            (id, entry) -> {
+              if (entry.hasAnswered()
+                  && lastAnswers.containsKey(id)
+                  && lastAnswers.get(id).clusterId().equals(clusterId)
+                  && reports.apply(entry) == ClusterReport.ANSWERS) others.remove(id);
+            });
+    return others;
+  }
+
   /** The HTTP address of a node that has probed this one; empty if this node knows that it runs. */
   Optional<String> endpointToProbeBack(NodeId asker, long nowMillis) {
     return addresses.answeredSince(asker, nowMillis - RECENT_ANSWER_MILLIS)

@@ -47,6 +47,19 @@ class PeerTableTest {
   }
 
   @Test
+  void omitsOnlyPeerWhoseStartAnswersHeartbeatsAndHasNamedOwnCluster() {
+    Map<NodeId, String> all = TABLE.nodesToProbe(0, true, PRESENT, 5);
+    Function<PeerAddresses.Entry, ClusterReport> answers = entry -> ClusterReport.ANSWERS;
+    PeerTable table = TABLE.answered(at(new ProbeAnswer(BOB, 1, address(BOB), "own", 3)), 5);
+    assertThat(table.withoutWell(all, "own", answers)).containsOnlyKeys(CAT, DAN);
+
+    assertThat(table.withoutWell(all, "own", entry -> ClusterReport.SILENT)).isEqualTo(all);
+    assertThat(table.withoutWell(all, "other", answers)).isEqualTo(all);
+    PeerTable restarted = table.reported(new NodeStart(BOB, 2), "pekko://gramme@bob:2", Set.of());
+    assertThat(restarted.withoutWell(all, "own", answers)).isEqualTo(all);
+  }
+
+  @Test
   void allowsBatchesAndQueriesOnlyForStartThatReportedThem() {
     PeerTable released = TABLE.answered(at(answer(BOB, 1)), 5);
     PeerTable current = TABLE.answered(at(new ProbeAnswer(BOB, 1, address(BOB), "", 0)), 5);
