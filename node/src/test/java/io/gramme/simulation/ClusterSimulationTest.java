@@ -38,6 +38,7 @@ class ClusterSimulationTest {
           Map.entry(PlantedFault.REMOVE_HINT_ON_SENDING, 7),
           Map.entry(PlantedFault.REMOVE_CHANGED_HINT, 122),
           Map.entry(PlantedFault.REAP_WITH_HINTS_OUTSTANDING, 6),
+          Map.entry(PlantedFault.SHARED_SYNC_SKIPS_EARLIER_WRITES, 3),
           Map.entry(PlantedFault.NO_FALLBACKS, 5),
           Map.entry(PlantedFault.READ_DROPS_A_SIBLING, 42),
           Map.entry(PlantedFault.WIPED_REPLICA_IS_VERIFIED, 20),

@@ -30,6 +30,8 @@ final class Disk implements Engine {
   private final List<Batch> unsynced = new ArrayList<>();
   private final Set<byte[]> garbage = Collections.newSetFromMap(new IdentityHashMap<>());
 
+  private boolean skipsNextSync;
+
   /**
    * @param isCopy whether the key of an entry is that of a record or a hint
    */
@@ -46,13 +48,21 @@ final class Disk implements Engine {
 
   @Override
   public void write(List<EntryChange> changes, boolean sync) {
+    boolean skipsSync = skipsNextSync && changes.isEmpty();
+    skipsNextSync = false;
     if (world.random.chance(machine.hardware.failuresPerMille))
       throw new StorageFailedException("the disk fails");
     Batch batch = new Batch(new ArrayList<>(changes.size()), new ArrayList<>());
     for (EntryChange change : changes) if (!isIgnored(change)) write(change, batch);
     unsynced.add(batch);
     for (StoredCopy copy : batch.copies()) world.observers.onStored(machine, copy, Durability.OS);
+    if (skipsSync) return;
     if (sync && (!world.has(PlantedFault.VOTES_NOT_SYNCED) || hasVoterEntry(changes))) sync();
+  }
+
+  @Override
+  public void syncEarlierWrites() {
+    skipsNextSync = world.has(PlantedFault.SHARED_SYNC_SKIPS_EARLIER_WRITES);
   }
 
   private void write(EntryChange change, Batch batch) {
@@ -102,6 +112,16 @@ final class Disk implements Engine {
       for (StoredCopy copy : batch.copies())
         world.observers.onStored(machine, copy, Durability.SYNC);
     unsynced.clear();
+  }
+
+  /** The value of a key as of the last sync. */
+  Optional<byte[]> getSynced(byte[] key) {
+    Optional<byte[]> value = get(key);
+    for (int i = unsynced.size() - 1; i >= 0; i--)
+      for (EntryChange undo : unsynced.get(i).undo())
+        if (Arrays.equals(undo.key(), key))
+          value = undo instanceof EntryChange.Put put ? Optional.of(put.value()) : Optional.empty();
+    return value;
   }
 
   /** Returns the number of lost batches. */

@@ -137,6 +137,12 @@ public final class Machine {
     return decoded(place, directory.records.disk.get(place));
   }
 
+  /** The record of a key that no loss of power can take. */
+  public LocalRecord syncedRecord(Key key) {
+    byte[] place = world.decoded.placeOf(key, ring());
+    return decoded(place, directory.records.disk.getSynced(place));
+  }
+
   private LocalRecord decoded(byte[] place, Optional<byte[]> value) {
     return value
         .flatMap(it -> world.decoded.of(place, it))

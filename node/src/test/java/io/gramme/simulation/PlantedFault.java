@@ -20,6 +20,8 @@ public enum PlantedFault {
   REAP_WITH_HINTS_OUTSTANDING,
   /** A tombstone is reaped without confirmation from the replicas. */
   REAP_UNCONFIRMED,
+  /** The sync that confirmations share leaves the earlier writes unsynced. */
+  SHARED_SYNC_SKIPS_EARLIER_WRITES,
   /** A replica merges the records and hints of a node that the ring has removed. */
   FORMER_MEMBER_PASSES_FENCE,
   /** No node stores hints. */

@@ -9,6 +9,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A real engine that fails, recovers and hangs on request, and records its scans. */
 public final class FailingEngine implements Engine {
@@ -28,6 +29,13 @@ public final class FailingEngine implements Engine {
     private volatile CountDownLatch gate = new CountDownLatch(0);
     private final Semaphore arrivals = new Semaphore(0);
     private final List<byte[]> scans = new CopyOnWriteArrayList<>();
+
+    private final AtomicInteger fullSyncs = new AtomicInteger();
+
+    /** The number of calls of {@link Engine#syncEarlierWrites}. */
+    public int fullSyncs() {
+      return fullSyncs.get();
+    }
 
     void fail(RuntimeException reason) {
       failure = Optional.of(reason);
@@ -91,6 +99,12 @@ public final class FailingEngine implements Engine {
     if (how == Next.FAILS) throw ONCE;
     engine.write(changes, sync);
     if (how == Next.HAPPENS_AND_FAILS) throw ONCE;
+  }
+
+  @Override
+  public void syncEarlierWrites() {
+    broken.fullSyncs.incrementAndGet();
+    engine.syncEarlierWrites();
   }
 
   private void awaitGate() {

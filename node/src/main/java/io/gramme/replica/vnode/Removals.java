@@ -17,17 +17,24 @@ import io.gramme.replica.vnode.protocol.TransferProtocol.MatchingFound;
 import io.gramme.replica.vnode.protocol.TransferProtocol.RecordsCleanedUp;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
+import io.gramme.storage.commit.WriteListener;
 import io.gramme.storage.records.Store;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * The commands of a vnode that remove data, or confirm that others may: expiry, reaping, and the
  * cleanup after a transfer. They run in the vnode's turn.
  */
 final class Removals {
+
+  /** The writes for one matching record. */
+  private interface Action {
+    void apply(LeafEntry entry, LocalRecord record, WriteGroup group);
+  }
 
   private final Store store;
   private final Vnode.Dependencies dependencies;
@@ -51,59 +58,56 @@ final class Removals {
   }
 
   /**
-   * Stores matching tombstones again with a sync, so that they survive any crash. A value does not
+   * Confirms matching tombstones after a sync, so that they survive any crash. A value does not
    * match, although it has the digest of the tombstone that replaces it after its expiry.
    */
   void onSyncMatching(SyncMatching confirm) {
     guard.beforeConfirmation(confirm);
-    var group =
-        new WriteGroup(
-            synced ->
-                responder.respond(
-                    confirm, new MatchingSynced(confirm.request(), node.id(), synced)));
+    long doubts = store.doubts();
     forEachMatching(
         confirm,
         confirm.entries(),
-        (entry, record) -> {
-          if (record.siblings().isDeleted())
-            voter(confirm).syncTombstone(entry.key(), record, group.addWrite(entry));
+        (entry, record, group) -> {
+          if (!record.siblings().isDeleted()) return;
+          WriteListener done = group.addWrite(entry);
+          if (doubts > 0) {
+            // No sync covers what the disk has dropped in a failure.
+            done = WriteResult.ofBoth(done);
+            store.put(entry.key(), record, record, Durability.OS, done);
+          }
+          voter(confirm).promiseTombstone(entry.key(), record, done);
         },
-        group);
+        held -> {
+          var synced = new MatchingSynced(confirm.request(), node.id(), held);
+          confirmAfterSync(confirm, held.size(), doubts, synced);
+        });
   }
 
   void onReapTombstones(ReapTombstones reap) {
-    var group =
-        new WriteGroup(
-            deleted -> {
-              node.stats().count(Metric.TOMBSTONES_REAPED, deleted.size());
-              responder.respond(
-                  reap, new TombstonesReaped(reap.request(), node.id(), deleted.size()));
-            });
     forEachMatching(
         reap,
         reap.entries(),
-        (entry, record) -> {
+        (entry, record, group) -> {
           if (record.siblings().isDeleted())
             store.delete(entry.key(), record, Durability.OS, group.addWrite(entry));
         },
-        group);
+        deleted -> {
+          node.stats().count(Metric.TOMBSTONES_REAPED, deleted.size());
+          responder.respond(reap, new TombstonesReaped(reap.request(), node.id(), deleted.size()));
+        });
   }
 
-  /** Applies an action to each record that matches its entry exactly, then closes the group. */
+  /** Applies an action to each record that matches its entry exactly, in one {@link WriteGroup}. */
   private void forEachMatching(
-      Command command,
-      List<LeafEntry> entries,
-      BiConsumer<LeafEntry, LocalRecord> use,
-      WriteGroup group) {
-    responder.ifCurrent(
-        command,
-        () -> {
+      Command command, List<LeafEntry> entries, Action action, Consumer<List<LeafEntry>> done) {
+    Consumer<WriteGroup> writes =
+        group -> {
           for (LeafEntry entry : entries) {
             LocalRecord record = store.get(entry.key());
-            if (PartitionReader.matches(entry, record)) use.accept(entry, record);
+            if (PartitionReader.matches(entry, record)) action.apply(entry, record, group);
           }
-          group.close();
-        });
+        };
+    responder.ifCurrent(command, () -> WriteGroup.write(writes, done));
   }
 
   void onExpire(Expire expire) {
@@ -112,14 +116,12 @@ final class Removals {
         () -> {
           PartitionReader.Due due = reader.expired(expire);
           boolean hasMore = due.hasMore();
-          var group =
-              new WriteGroup(
-                  expired ->
-                      responder.respond(
-                          expire,
-                          new Expired(expire.request(), node.id(), expired.size(), hasMore)));
-          due.records().forEach((key, record) -> expire(key, record, expire.beforeMillis(), group));
-          group.close();
+          long before = expire.beforeMillis();
+          WriteGroup.write(
+              group -> due.records().forEach((key, record) -> expire(key, record, before, group)),
+              expired ->
+                  responder.respond(
+                      expire, new Expired(expire.request(), node.id(), expired.size(), hasMore)));
         });
   }
 
@@ -133,21 +135,14 @@ final class Removals {
 
   /**
    * The former replica deletes the matching records. A comparison has stored them without a sync.
-   * They may still wait for their batch, and a later sync can succeed although that batch fails.
    */
   void onFindMatching(FindMatching ask) {
     responder.ifCurrent(
         ask,
         () -> {
-          long failures = store.failures();
+          long doubts = store.doubts();
           MatchingFound found = reader.matching(ask);
-          afterSync(
-              ask,
-              found.entries().size(),
-              () -> {
-                if (store.failures() == failures) responder.respond(ask, found);
-                else responder.refuse(ask, Reason.STORE_FAILED);
-              });
+          confirmAfterSync(ask, found.entries().size(), doubts, found);
         });
   }
 
@@ -157,24 +152,37 @@ final class Removals {
    */
   void onCleanUpRecords(CleanUpRecords cleanUp) {
     Map<Key, Integer> replicas = new HashMap<>();
-    var group =
-        new WriteGroup(
-            deleted -> {
-              for (LeafEntry entry : deleted)
-                dependencies
-                    .records()
-                    .changed(cleanUp.partition(), entry.key(), replicas.get(entry.key()));
-              var done = new RecordsCleanedUp(cleanUp.request(), node.id(), deleted.size());
-              afterSync(cleanUp, deleted.size(), () -> responder.respond(cleanUp, done));
-            });
     forEachMatching(
         cleanUp,
         cleanUp.entries(),
-        (entry, record) -> {
+        (entry, record, group) -> {
           replicas.put(entry.key(), record.policy().replicas());
           voter(cleanUp).cleanUp(entry.key(), record, group.addWrite(entry));
         },
-        group);
+        deleted -> {
+          for (LeafEntry entry : deleted)
+            dependencies
+                .records()
+                .changed(cleanUp.partition(), entry.key(), replicas.get(entry.key()));
+          var done = new RecordsCleanedUp(cleanUp.request(), node.id(), deleted.size());
+          afterSync(cleanUp, deleted.size(), () -> responder.respond(cleanUp, done));
+        });
+  }
+
+  /**
+   * Confirms that the disk has some records. They may still have waited for their batch when they
+   * were read, and a later sync can succeed although that batch fails.
+   *
+   * @param doubts {@link Store#doubts} before the records were read
+   */
+  private void confirmAfterSync(Command command, int records, long doubts, Reply confirmation) {
+    afterSync(
+        command,
+        records,
+        () -> {
+          if (store.doubts() == doubts) responder.respond(command, confirmation);
+          else responder.refuse(command, Reason.STORE_FAILED);
+        });
   }
 
   /** Responds about some records when the disk has synced them. */

@@ -80,13 +80,13 @@ public final class Voter {
   }
 
   /**
-   * Syncs a tombstone that is about to be reaped. Its ballot becomes a promise, also in a replica
-   * that does not vote, so that later revisions of the key are higher.
+   * Promises the ballot of a tombstone that is about to be reaped, also in a replica that does not
+   * vote, so that later revisions of the key are higher.
    */
-  public void syncTombstone(Key key, LocalRecord record, WriteListener listener) {
+  public void promiseTombstone(Key key, LocalRecord record, WriteListener listener) {
     long ballot = Ballots.ballotOf(record.siblings());
-    store.put(
-        key, record, record, Durability.SYNC, ballot == 0 ? listener : both(key, ballot, listener));
+    if (ballot == 0) listener.stored();
+    else promise(key, ballot, listener);
   }
 
   /**

@@ -5,11 +5,13 @@ import io.gramme.storage.commit.WriteFailure;
 import io.gramme.storage.commit.WriteListener;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Waits for all writes of one command and reports which of them succeeded. Thread-safe, because the
- * store responds on its own thread.
+ * The writes of one command. They share a batch, and the group reports which of them succeeded.
+ * Thread-safe, because the store responds on its own thread.
  */
 final class WriteGroup {
 
@@ -17,10 +19,27 @@ final class WriteGroup {
   private final List<LeafEntry> stored = new ArrayList<>();
   private int pending = 1;
 
+  /** The commits that the store has postponed. Only the thread of {@link #write} uses them. */
+  private final List<Runnable> commits = new ArrayList<>();
+
   /**
-   * @param done receives the stored entries after {@link #close} and the end of every write
+   * Submits writes, and commits them together. Other writes can join their batch, so it is also
+   * committed after an exception.
+   *
+   * @param done receives the stored entries after the end of every write, unless {@code writes}
+   *     throws
    */
-  WriteGroup(Consumer<List<LeafEntry>> done) {
+  static void write(Consumer<WriteGroup> writes, Consumer<List<LeafEntry>> done) {
+    var group = new WriteGroup(done);
+    try {
+      writes.accept(group);
+    } finally {
+      group.commits.forEach(Runnable::run);
+    }
+    group.end(List.of());
+  }
+
+  private WriteGroup(Consumer<List<LeafEntry>> done) {
     this.done = done;
   }
 
@@ -37,12 +56,12 @@ final class WriteGroup {
       public void failed(WriteFailure why) {
         end(List.of());
       }
-    };
-  }
 
-  /** Ends the group: no more writes follow. */
-  void close() {
-    end(List.of());
+      @Override
+      public Optional<Executor> afterQueuedWork() {
+        return Optional.of(commits::add);
+      }
+    };
   }
 
   private void end(List<LeafEntry> written) {

@@ -3,6 +3,7 @@ package io.gramme.replica.vnode;
 import io.gramme.storage.commit.WriteFailure;
 import io.gramme.storage.commit.WriteListener;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** A listener made of one action for each result of a write. */
@@ -41,6 +42,11 @@ record WriteResult(Runnable onStored, Consumer<WriteFailure> onFailed) implement
     @Override
     public void failed(WriteFailure why) {
       end(Optional.of(why));
+    }
+
+    @Override
+    public Optional<Executor> afterQueuedWork() {
+      return done.afterQueuedWork();
     }
 
     private void end(Optional<WriteFailure> failure) {

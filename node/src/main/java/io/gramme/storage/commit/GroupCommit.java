@@ -65,6 +65,19 @@ public final class GroupCommit implements AutoCloseable {
       OptionalLong freedBytes,
       long sinceNanos) {}
 
+  /** Marks the write of {@link #syncAll}. */
+  private record AfterAll(WriteListener listener) implements WriteListener {
+    @Override
+    public void stored() {
+      listener.stored();
+    }
+
+    @Override
+    public void failed(WriteFailure reason) {
+      listener.failed(reason);
+    }
+  }
+
   private final Engine engine;
   private final StorageSettings settings;
   private final SpaceGuard space;
@@ -98,6 +111,7 @@ public final class GroupCommit implements AutoCloseable {
   private WriterStats.Totals totals = WriterStats.Totals.NOTHING;
   private boolean unsynced;
   private final AtomicLong failures = new AtomicLong();
+  private final AtomicLong failedLogSyncs = new AtomicLong();
 
   /**
    * Starts the writer's thread.
@@ -189,6 +203,15 @@ public final class GroupCommit implements AutoCloseable {
   public boolean submitShrinking(
       List<EntryChange> changes, long freedBytes, Durability durability, WriteListener listener) {
     return submit(changes, OptionalLong.of(freedBytes), durability, listener);
+  }
+
+  /**
+   * Syncs all earlier writes, in whichever log of the engine they are. The callers of one batch
+   * share the sync. It passes on a low disk, and proves nothing about writes that {@link #doubts}
+   * concerns.
+   */
+  public void syncAll(WriteListener listener) {
+    submitShrinking(List.of(), 0, Durability.SYNC, new AfterAll(listener));
   }
 
   private boolean submit(
@@ -293,6 +316,18 @@ public final class GroupCommit implements AutoCloseable {
    */
   public long failures() {
     return failures.get();
+  }
+
+  /**
+   * The number of failed batches and of failed syncs of the log. After each, reads can return
+   * entries that no later sync brings to the disk, until they are written again.
+   */
+  public long doubts() {
+    return failures.get() + failedLogSyncs.get();
+  }
+
+  void onFailedLogSync() {
+    failedLogSyncs.incrementAndGet();
   }
 
   public DeadRanges dead() {
@@ -472,11 +507,14 @@ public final class GroupCommit implements AutoCloseable {
   private void write(List<Write> batch, boolean sync) {
     List<EntryChange> changes = new ArrayList<>();
     List<DeadRanges.Shrinking> shrinking = new ArrayList<>();
+    boolean syncsAll = false;
     for (Write write : batch) {
+      syncsAll |= write.listener() instanceof AfterAll;
       changes.addAll(write.changes());
       if (write.freedBytes().isPresent())
         shrinking.add(new DeadRanges.Shrinking(write.changes(), write.freedBytes().getAsLong()));
     }
+    if (syncsAll) engine.syncEarlierWrites();
     if (shrinking.isEmpty()) engine.write(changes, sync);
     else dead.write(changes, shrinking, sync);
   }

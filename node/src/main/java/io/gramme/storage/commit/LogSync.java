@@ -66,6 +66,7 @@ public final class LogSync implements AutoCloseable {
       if (isFailing) LOG.info("The log of the database syncs again");
       isFailing = false;
     } catch (IOException | UncheckedIOException e) {
+      writer.onFailedLogSync();
       hasFailed = true;
       if (!isFailing && closed.getCount() > 0)
         LOG.error(

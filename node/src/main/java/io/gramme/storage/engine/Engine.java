@@ -45,6 +45,14 @@ public interface Engine extends AutoCloseable {
   void write(List<EntryChange> changes, boolean sync);
 
   /**
+   * Lets the next synced write cover all earlier writes, even if it has no changes. An engine whose
+   * synced writes always do that does nothing.
+   *
+   * @throws io.gramme.storage.files.StorageFailedException if earlier writes may not be on disk
+   */
+  default void syncEarlierWrites() {}
+
+  /**
    * Visits the entries from {@code from}, inclusive, to {@code to}, exclusive, in order and as of
    * the call. It keeps only a few of them in memory. A visitor can read from the engine.
    *

@@ -123,6 +123,18 @@ public final class LevelEngine implements Engine {
     }
   }
 
+  /** LevelDB syncs only its newest log, and the Java port none for a write without changes. */
+  @Override
+  public void syncEarlierWrites() {
+    lock.readLock().lock();
+    try {
+      if (isClosed) throw new StorageClosedException(directory.toString());
+      new LogFiles(directory).sync();
+    } finally {
+      lock.readLock().unlock();
+    }
+  }
+
   private void writeOnce(List<EntryChange> changes, boolean sync) {
     lock.readLock().lock();
     try {

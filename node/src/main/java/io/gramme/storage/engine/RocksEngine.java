@@ -47,6 +47,7 @@ public final class RocksEngine implements Engine {
   private final RocksCompaction compaction;
   private final RocksFilters filters;
   private final TrickleSync trickle;
+  private volatile boolean hasSyncedEarlierLogs;
   private volatile boolean closing;
   private boolean closed;
 
@@ -129,6 +130,19 @@ public final class RocksEngine implements Engine {
     try {
       requireOpen();
       recent.write(changes, () -> store(changes, sync));
+    } finally {
+      lock.readLock().unlock();
+    }
+  }
+
+  /** RocksDB syncs all logs that it has written. A start on a full disk keeps earlier ones too. */
+  @Override
+  public void syncEarlierWrites() {
+    lock.readLock().lock();
+    try {
+      requireOpen();
+      if (!hasSyncedEarlierLogs) new LogFiles(directory).sync();
+      hasSyncedEarlierLogs = true;
     } finally {
       lock.readLock().unlock();
     }

@@ -41,9 +41,17 @@ public final class FailureMarkingEngine implements Engine {
       engine.write(changes, sync);
       if (failed) lastFailure = Optional.empty();
     } catch (RuntimeException | Error e) {
-      failed = true;
-      lastFailure = Optional.of(Objects.toString(e.getMessage(), e.toString()));
-      recordNow();
+      onFailure(e);
+      throw e;
+    }
+  }
+
+  @Override
+  public void syncEarlierWrites() {
+    try {
+      engine.syncEarlierWrites();
+    } catch (RuntimeException | Error e) {
+      onFailure(e);
       throw e;
     }
   }
@@ -53,7 +61,9 @@ public final class FailureMarkingEngine implements Engine {
     return lastFailure;
   }
 
-  private void recordNow() {
+  private void onFailure(Throwable cause) {
+    failed = true;
+    lastFailure = Optional.of(Objects.toString(cause.getMessage(), cause.toString()));
     try {
       validity.record();
     } catch (StorageFailedException e) {

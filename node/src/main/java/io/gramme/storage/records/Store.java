@@ -202,14 +202,16 @@ public final class Store {
     return writer.submitShrinking(List.of(entry.toChange(partition)), 0, Durability.SYNC, listener);
   }
 
-  /** Reports to the listener when the engine has all earlier writes, and has synced its log. */
+  /**
+   * Reports to the listener when the disk has all earlier writes; see {@link GroupCommit#syncAll}.
+   */
   public void sync(WriteListener listener) {
-    writer.submitShrinking(List.of(), 0, Durability.SYNC, listener);
+    writer.syncAll(listener);
   }
 
-  /** The number of failed batches, as {@link GroupCommit#failures}. */
-  public long failures() {
-    return writer.failures();
+  /** The number of failed batches and syncs, as {@link GroupCommit#doubts}. */
+  public long doubts() {
+    return writer.doubts();
   }
 
   /**

@@ -128,15 +128,6 @@ class VnodeMaintenanceTest extends VnodeFixture {
   }
 
   @Test
-  void syncsMatchingTombstonesBeforeReply() {
-    expireAll();
-    LeafEntry held = new LeafEntry(CART, digestOfCart().digest());
-    long synced = directory.writer().stats().totals().syncedBatches();
-    answerTo(confirm(held));
-    assertThat(directory.writer().stats().totals().syncedBatches()).isEqualTo(synced + 1);
-  }
-
-  @Test
   void reapsOnlyExactMatch() {
     expireAll();
     LeafEntry tombstone = new LeafEntry(CART, digestOfCart().digest());

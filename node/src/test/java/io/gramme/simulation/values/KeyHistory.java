@@ -241,11 +241,12 @@ final class KeyHistory {
   /**
    * Records that a machine has lost its disk.
    *
+   * @param kept the synced versions that the loss has left
    * @param onReplicas the writes that the replicas still have
    */
-  void onDiskLoss(NodeId node, Events onReplicas) {
+  void onDiskLoss(NodeId node, Siblings kept, Events onReplicas) {
     Events stored = everStored.get(Durability.BUFFERED).getOrDefault(node, Events.NONE);
-    synced.remove(node);
+    synced.put(node, history.numbersOf(kept));
     onLostDisks = onLostDisks.and(stored);
     durable = durable.without(stored);
     withoutQuorum = withoutQuorum.and(stored.without(onReplicas));

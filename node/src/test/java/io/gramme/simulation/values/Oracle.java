@@ -131,7 +131,11 @@ final class Oracle {
     for (KeyHistory history : histories) {
       Item item = history.item();
       Events taken = before.held().get(item.number()).without(held(history, List.of(machine)));
-      if (isOfDisk) history.onDiskLoss(machine.id, inRecords(history, cluster.firstGroupOf(item)));
+      if (isOfDisk)
+        history.onDiskLoss(
+            machine.id,
+            machine.syncedRecord(item.key()).siblings(),
+            inRecords(history, cluster.firstGroupOf(item)));
       if (taken.isEmpty() && !isOfDisk) continue;
       history.checkSynced(held(history, world.members.all()), loss);
       Events excused =
@@ -184,10 +188,11 @@ final class Oracle {
   }
 
   /**
-   * Checks a tombstone before it is reaped. Each of its primaries must have synced it during the
-   * reap round. No member may have a version that the tombstone supersedes, nor get one back after
-   * a power failure, nor have one as a hint. A former member whose new join is committed counts
-   * only when it has received that ring, unless its reap mark is current (limit "Former members").
+   * Checks a tombstone before it is reaped. Each of its primaries must have synced it on its
+   * current disk. No member may have a version that the tombstone supersedes, nor get one back
+   * after a power failure, nor have one as a hint. A former member whose new join is committed
+   * counts only when it has received that ring, unless its reap mark is current (limit "Former
+   * members").
    *
    * @param ring the ring of the reaper
    * @param sinceMillis when the reaper asked for the confirmations

@@ -33,6 +33,7 @@ public record ValueFault(String pattern, List<Fault> faults) {
         Fault.SLOW_DISK,
         Fault.PAUSE);
     add(PlantedFault.REAP_UNCONFIRMED, "I7: .*");
+    add(PlantedFault.SHARED_SYNC_SKIPS_EARLIER_WRITES, "I7: .*");
     add(PlantedFault.FORMER_MEMBER_PASSES_FENCE, "I7: .*", Fault.CHANGE_MEMBERS);
     add(PlantedFault.RENEWAL_TAKES_NEW_TIME, "a renewal undoes a logout.*", Fault.STORM);
     add(PlantedFault.NO_FALLBACKS, "I3: .*");

@@ -55,6 +55,7 @@ class LogSyncTest {
     for (int i = 0; i < 3; i++) sync.step();
     assertThat(syncs).hasValue(2);
     assertThat(sync.hasFailed()).isTrue();
+    assertThat(writer.doubts()).isOne();
   }
 
   @Test

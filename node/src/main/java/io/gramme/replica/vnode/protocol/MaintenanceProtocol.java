@@ -16,8 +16,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 public interface MaintenanceProtocol {
 
   /**
-   * Syncs the records that match these entries exactly. The response is {@link MatchingSynced}. A
-   * node refuses while the partition moves in its ring.
+   * Syncs the tombstones that match these entries exactly. The response is {@link MatchingSynced}.
+   * A node refuses while the partition moves in its ring.
    */
   record SyncMatching(
       long request,
