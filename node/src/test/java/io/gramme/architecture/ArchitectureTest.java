@@ -187,6 +187,7 @@ class ArchitectureTest {
           "ActorHost",
           "RunningReaps",
           "ReapRunner",
+          "SharedMarks",
           "ScanRunner",
           "RunningSessions",
           "CleanupRunner",

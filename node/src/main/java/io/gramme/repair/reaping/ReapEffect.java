@@ -2,7 +2,6 @@ package io.gramme.repair.reaping;
 
 import io.gramme.core.merkle.LeafEntry;
 import io.gramme.core.model.NodeId;
-import io.gramme.core.model.ReapMark;
 import java.util.List;
 
 /** An effect of a {@link ReapRound} that its {@link ReapRunner} performs. */
@@ -38,11 +37,14 @@ public sealed interface ReapEffect {
     }
   }
 
-  /** Raises the mark of a member to this one. {@link ReapRound#onMarked} follows. */
-  record StoreMark(NodeId member, ReapMark mark) implements ReapEffect {
+  /**
+   * Waits for a reap mark that begins from now on. {@link ReapRound#onMarked} follows, or {@link
+   * ReapRound#onDeadline} if the mark fails.
+   */
+  record AwaitMark() implements ReapEffect {
     @Override
     public void performOn(Shell shell) {
-      shell.storeMark(member, mark);
+      shell.awaitMark();
     }
   }
 
@@ -94,7 +96,7 @@ public sealed interface ReapEffect {
 
     void confirm(NodeId member, List<LeafEntry> entries);
 
-    void storeMark(NodeId member, ReapMark mark);
+    void awaitMark();
 
     void reap(NodeId primary, List<LeafEntry> entries);
 

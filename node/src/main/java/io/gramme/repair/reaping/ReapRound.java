@@ -6,13 +6,13 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.repair.reaping.ReapEffect.AwaitAnswers;
 import io.gramme.repair.reaping.ReapEffect.AwaitDrained;
+import io.gramme.repair.reaping.ReapEffect.AwaitMark;
 import io.gramme.repair.reaping.ReapEffect.Compare;
 import io.gramme.repair.reaping.ReapEffect.Confirm;
 import io.gramme.repair.reaping.ReapEffect.CountHints;
 import io.gramme.repair.reaping.ReapEffect.ReadRoots;
 import io.gramme.repair.reaping.ReapEffect.Reap;
 import io.gramme.repair.reaping.ReapEffect.Report;
-import io.gramme.repair.reaping.ReapEffect.StoreMark;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.DeletedKey;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,7 +53,7 @@ import java.util.Set;
  * <p>A member can also return with an old disk, which stores the value but not the tombstone.
  * Before tombstones are reaped, all members therefore store a new {@link ReapMark}, which the old
  * disk lacks. A member with a later ring ends the round: a node that has joined would lack the mark
- * too.
+ * too. The rounds of a node share that mark ({@link SharedMarks}).
  *
  * <p>Late and repeated replies have no effect.
  */
@@ -88,8 +88,8 @@ public sealed interface ReapRound {
     return Step.to(this);
   }
 
-  /** A member stored a reap mark, and now has this one. */
-  default Step<ReapRound, ReapEffect> onMarked(NodeId from, ReapMark mark) {
+  /** All members agreed on a reap mark that began after the round asked for one. */
+  default Step<ReapRound, ReapEffect> onMarked() {
     return Step.to(this);
   }
 
@@ -234,7 +234,11 @@ public sealed interface ReapRound {
       if (!outstanding.isEmpty()) return Step.to(this);
       List<DeletedKey> proven = plan.tombstones().stream().filter(this::isStoredByAll).toList();
       if (proven.isEmpty()) return end(ReapEnding.NOT_HELD_BY_ALL, 0);
-      return plan.storeMarks() ? Marking.begin(plan, proven) : Draining.begin(plan, proven);
+      ReapPlan nodes = plan.with(List.of());
+      PackedTombstones packed = PackedTombstones.of(proven);
+      return plan.storeMarks()
+          ? Step.to(new Marking(nodes, packed), new AwaitMark())
+          : Draining.begin(nodes, packed);
     }
 
     private boolean isStoredByAll(DeletedKey tombstone) {
@@ -243,42 +247,12 @@ public sealed interface ReapRound {
     }
   }
 
-  /**
-   * Asks every member for its reap mark. Then all members store a higher mark, and finally the fact
-   * that all have stored it.
-   *
-   * @param asked the mark that the members store now
-   * @param outstanding members that have not stored it
-   * @param highest largest number of all marks so far
-   */
-  record Marking(
-      ReapPlan plan, List<DeletedKey> proven, ReapMark asked, Set<NodeId> outstanding, long highest)
-      implements ReapRound {
+  /** Waits until all members have a reap mark that no disk without the tombstones has. */
+  record Marking(ReapPlan plan, PackedTombstones packed) implements ReapRound {
 
-    static Step<ReapRound, ReapEffect> begin(ReapPlan plan, List<DeletedKey> proven) {
-      return ask(plan, proven, ReapMark.NEW, 0);
-    }
-
-    private static Step<ReapRound, ReapEffect> ask(
-        ReapPlan plan, List<DeletedKey> proven, ReapMark mark, long highest) {
-      List<ReapEffect> effects = new ArrayList<>();
-      for (NodeId member : plan.participants()) effects.add(new StoreMark(member, mark));
-      effects.add(new AwaitAnswers());
-      return Step.to(
-          new Marking(plan, proven, mark, Set.copyOf(plan.participants()), highest), effects);
-    }
-
-    /** A reply to an earlier request has a lower mark, and has no effect. */
     @Override
-    public Step<ReapRound, ReapEffect> onMarked(NodeId from, ReapMark mark) {
-      if (!outstanding.contains(from) || !mark.merge(asked).equals(mark)) return Step.to(this);
-      Set<NodeId> left = without(outstanding, from);
-      long most = Math.max(highest, mark.stored());
-      if (!left.isEmpty()) return Step.to(new Marking(plan, proven, asked, left, most));
-      if (asked.stored() == 0) return ask(plan, proven, new ReapMark(most + 1, 0), most);
-      return asked.agreed() == 0
-          ? ask(plan, proven, new ReapMark(asked.stored(), asked.stored()), most)
-          : Draining.begin(plan, proven);
+    public Step<ReapRound, ReapEffect> onMarked() {
+      return Draining.begin(plan, packed);
     }
 
     @Override
@@ -295,9 +269,8 @@ public sealed interface ReapRound {
   /** Waits until all messages have expired that a replica sent before it stored the tombstone. */
   record Draining(ReapPlan plan, PackedTombstones packed) implements ReapRound {
 
-    static Step<ReapRound, ReapEffect> begin(ReapPlan plan, List<DeletedKey> proven) {
-      return Step.to(
-          new Draining(plan.with(List.of()), PackedTombstones.of(proven)), new AwaitDrained());
+    static Step<ReapRound, ReapEffect> begin(ReapPlan plan, PackedTombstones packed) {
+      return Step.to(new Draining(plan, packed), new AwaitDrained());
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.gramme.core.machine.Step;
 import io.gramme.core.merkle.LeafEntry;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.NodeId;
-import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.Ring;
 import io.gramme.platform.admission.Admission;
 import io.gramme.platform.admission.WorkKind;
@@ -43,8 +42,14 @@ final class ReapRunner {
     /** Passes a later input to the round, unless it has stopped. */
     void tell(Page page, Consumer<ReapRunner> input);
 
-    /** Reports, at most once, that the round only waits for {@code reap-delay} from now on. */
+    /** Reports, at most once, that the primaries have confirmed tombstones of the page. */
     void proven(Page page, ReapSchedule.Proof proof);
+
+    /** Asks for a new reap mark. {@link ReapRunner#onMarkEnded} follows. */
+    void awaitsMark(Request request);
+
+    /** Reports that the round only waits for {@code reap-delay} from now on. */
+    void draining(Page page, Blob next);
 
     /** Reports the end of a round that has begun, and that of its page. */
     void ended(Page page, Blob next, ReapEnding ending, int reapedCount);
@@ -54,8 +59,7 @@ final class ReapRunner {
   record Refs(
       ActorRef<Reply> replies,
       ActorRef<HintProtocol.HintsCounted> counts,
-      ActorRef<AntiEntropy.Compared> comparisons,
-      ActorRef<ReapMarks.MarkStored> marked) {}
+      ActorRef<AntiEntropy.Compared> comparisons) {}
 
   /**
    * The parameters of a round.
@@ -146,10 +150,8 @@ final class ReapRunner {
     if (phase == Phase.RUNNING) findTombstones();
   }
 
-  /** A later ring can have a member that this round does not ask. */
-  void onMarked(ReapMarks.MarkStored reply) {
-    if (reply.ringEpoch() > request.ring().version().epoch()) apply(round.onFailure(reply.from()));
-    else apply(round.onMarked(reply.from(), new ReapMark(reply.stored(), reply.agreed())));
+  void onMarkEnded(boolean isAgreed) {
+    apply(isAgreed ? round.onMarked() : round.onDeadline());
   }
 
   /** The reachable nodes have changed. The set includes this one. */
@@ -233,12 +235,12 @@ final class ReapRunner {
           new SyncMatching(page.number(), page.partition(), entries, deadline(), replies()));
     }
 
+    /** The mark has deadlines of its own. */
     @Override
-    public void storeMark(NodeId member, ReapMark mark) {
-      var store =
-          new ReapMarks.StoreMark(
-              page.number(), mark.stored(), mark.agreed(), request.refs().marked());
-      request.members().marks().accept(member, store);
+    public void awaitMark() {
+      host.cancelTimer(page);
+      listener.awaitsMark(request);
+      if (round instanceof ReapRound.Marking marking) reportProof(marking.packed());
     }
 
     @Override
@@ -256,14 +258,19 @@ final class ReapRunner {
     @Override
     public void awaitDrained() {
       startTimer(dependencies.settings().reapDelay());
-      if (round instanceof ReapRound.Draining draining)
-        listener.proven(page, new ReapSchedule.Proof(next, draining.packed().bytes().size()));
+      if (!(round instanceof ReapRound.Draining draining)) return;
+      listener.draining(page, next);
+      if (!request.plan().storeMarks()) reportProof(draining.packed());
     }
 
     @Override
     public void report(ReapEnding ending, int reapedCount) {
       phase = Phase.FINISHED;
       listener.ended(page, next, ending, reapedCount);
+    }
+
+    private void reportProof(PackedTombstones packed) {
+      listener.proven(page, new ReapSchedule.Proof(next, packed.bytes().size()));
     }
 
     private void send(NodeId member, VnodeProtocol.Command command) {

@@ -56,7 +56,7 @@ public final class ReapSchedule {
   public record Page(long number, int partition, Blob after) {}
 
   /**
-   * The state of a round that waits for {@code reap-delay}.
+   * The state of a round that waits for its reap mark and for {@code reap-delay}.
    *
    * @param next the end of its page; {@link Blob#EMPTY} if no page follows
    * @param bytes the memory of its tombstones
@@ -150,6 +150,11 @@ public final class ReapSchedule {
     else proving.remove(page.partition());
     roundsByPartition.computeIfPresent(page.partition(), (any, n) -> n > 1 ? n - 1 : null);
     if (!roundsByPartition.containsKey(page.partition())) failedPages.remove(page.partition());
+  }
+
+  /** Whether some round has begun, and has no proof yet. */
+  public boolean isProving() {
+    return !proving.isEmpty();
   }
 
   /** Only settled partitions are scanned. They stay settled until the next ring version. */

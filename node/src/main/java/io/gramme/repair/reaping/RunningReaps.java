@@ -100,6 +100,7 @@ public final class RunningReaps implements Worker {
   private final Dependencies dependencies;
   private final ReapSchedule schedule;
   private final ReapRunner.Refs refs;
+  private final SharedMarks marks;
   private final Progress progress = new Progress();
   private final Map<Long, ReapRunner> rounds = new LinkedHashMap<>();
   private final Map<Integer, Count> counts = new HashMap<>();
@@ -121,10 +122,12 @@ public final class RunningReaps implements Worker {
                 HintProtocol.HintsCounted.class,
                 reply -> tell(reply.request(), it -> it.onHints(reply))),
             host.replyTo(
-                AntiEntropy.Compared.class, reply -> tell(reply.number(), ReapRunner::onCompared)),
-            host.replyTo(
-                ReapMarks.MarkStored.class,
-                reply -> tell(reply.request(), it -> it.onMarked(reply))));
+                AntiEntropy.Compared.class, reply -> tell(reply.number(), ReapRunner::onCompared)));
+    this.marks =
+        new SharedMarks(
+            host,
+            dependencies.timeout(),
+            (number, isAgreed) -> tell(number, it -> it.onMarkEnded(isAgreed)));
   }
 
   /** Another ring version stops all rounds, because other nodes may have to take part. */
@@ -133,6 +136,7 @@ public final class RunningReaps implements Worker {
     ring = Optional.of(now);
     if (!schedule.onRing(now)) return;
     List.copyOf(rounds.values()).forEach(this::stop);
+    marks.stop();
     counts.clear();
     host.node().stats().backlogs().clear(Backlogs.Work.REAPING);
   }
@@ -146,6 +150,7 @@ public final class RunningReaps implements Worker {
 
   @Override
   public void onTick() {
+    marks.begin();
     // A fast clock would cut the grace period short.
     if (!host.node().clock().time().isDisputed())
       schedule.onTick(host.node().nowMillis()).forEach(this::begin);
@@ -191,6 +196,7 @@ public final class RunningReaps implements Worker {
     tell(page.number(), ReapRunner::begin);
   }
 
+  /** A mark waits for the rounds that are about to need it, but at most until the next tick. */
   private void tell(long number, Consumer<ReapRunner> input) {
     ReapRunner round = rounds.get(number);
     if (round == null) return;
@@ -201,6 +207,7 @@ public final class RunningReaps implements Worker {
       stop(round);
       dependencies.failed().accept(e);
     }
+    if (!schedule.isProving()) marks.begin();
   }
 
   private void stop(ReapRunner round) {
@@ -218,8 +225,17 @@ public final class RunningReaps implements Worker {
 
     @Override
     public void proven(Page page, ReapSchedule.Proof proof) {
-      setBehind(page, proof.next().size() > 0);
       schedule.onProven(page, proof, host.node().nowMillis()).forEach(RunningReaps.this::begin);
+    }
+
+    @Override
+    public void awaitsMark(ReapRunner.Request request) {
+      marks.add(request.page().number(), SharedMarks.Audience.of(request));
+    }
+
+    @Override
+    public void draining(Page page, Blob next) {
+      setBehind(page, next.size() > 0);
     }
 
     @Override

@@ -6,18 +6,15 @@ import io.gramme.core.machine.Step;
 import io.gramme.core.merkle.LeafEntry;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
-import io.gramme.core.model.ReapMark;
+import io.gramme.repair.reaping.ReapEffect.AwaitMark;
 import io.gramme.repair.reaping.ReapEffect.Confirm;
 import io.gramme.repair.reaping.ReapEffect.CountHints;
 import io.gramme.repair.reaping.ReapEffect.ReadRoots;
 import io.gramme.repair.reaping.ReapEffect.Reap;
-import io.gramme.repair.reaping.ReapEffect.StoreMark;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.DeletedKey;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import net.jqwik.api.ForAll;
@@ -45,9 +42,7 @@ class ReapRoundProperties {
     Set<NodeId> hintless = new HashSet<>();
     Set<NodeId> spare = new HashSet<>();
     Set<List<Object>> confirmed = new HashSet<>();
-    Map<NodeId, ReapMark> marks = new HashMap<>();
-    for (NodeId node : plan.preference()) marks.put(node, new ReapMark(random.nextInt(9), 0));
-    Map<NodeId, ReapMark> before = Map.copyOf(marks);
+    Set<List<Object>> marked = new HashSet<>();
     List<ReapEffect> open = new ArrayList<>();
     Step<ReapRound, ReapEffect> step = ReapRound.begin(plan, reachable);
     open.addAll(step.effects());
@@ -60,42 +55,22 @@ class ReapRoundProperties {
         ReapEffect effect = random.nextInt(10) == 0 ? open.get(at) : open.remove(at);
         if (effect instanceof ReadRoots ask)
           step = onRootsRead(random, round, plan, ask.member(), spare);
-        else if (effect instanceof StoreMark ask) step = marked(random, round, ask, marks);
+        else if (effect instanceof AwaitMark) step = round.onMarked();
         else step = answered(random, round, plan, effect, hintless, confirmed);
       }
       round = step.next();
       for (ReapEffect effect : step.effects()) {
+        if (effect instanceof AwaitMark) marked.addAll(confirmed);
         if (!(effect instanceof Reap reap)) continue;
         assertThat(reachable).containsAll(plan.preference());
         assertThat(hintless).containsAll(plan.preference());
         assertThat(spare).containsAll(plan.preference());
-        if (plan.storeMarks()) assertEveryEarlierDiskIsOutdated(before, marks);
         for (LeafEntry entry : reap.entries())
           for (NodeId primary : primaries(plan, entry))
-            assertThat(confirmed).contains(List.of(primary, entry));
+            assertThat(plan.storeMarks() ? marked : confirmed).contains(List.of(primary, entry));
       }
       open.addAll(step.effects());
     }
-  }
-
-  /** Any member can return with its disk from before the round. */
-  private static void assertEveryEarlierDiskIsOutdated(
-      Map<NodeId, ReapMark> before, Map<NodeId, ReapMark> marks) {
-    for (ReapMark earlier : before.values())
-      for (ReapMark now : marks.values()) {
-        assertThat(earlier.stored()).isLessThan(now.agreed());
-        for (ReapMark other : marks.values()) assertThat(other.isOlderThan(now.agreed())).isFalse();
-      }
-  }
-
-  /** Other rounds also raise the marks. */
-  private static Step<ReapRound, ReapEffect> marked(
-      Random random, ReapRound round, StoreMark ask, Map<NodeId, ReapMark> marks) {
-    if (random.nextInt(30) == 0) return round.onFailure(ask.member());
-    ReapMark others = new ReapMark(random.nextInt(20), 0);
-    ReapMark mark = marks.get(ask.member()).merge(ask.mark());
-    marks.put(ask.member(), random.nextInt(5) == 0 ? mark.merge(others) : mark);
-    return round.onMarked(ask.member(), marks.get(ask.member()));
   }
 
   private static List<NodeId> primaries(ReapPlan plan, LeafEntry entry) {

@@ -6,16 +6,15 @@ import io.gramme.core.machine.Step;
 import io.gramme.core.merkle.LeafEntry;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
-import io.gramme.core.model.ReapMark;
 import io.gramme.repair.reaping.ReapEffect.AwaitAnswers;
 import io.gramme.repair.reaping.ReapEffect.AwaitDrained;
+import io.gramme.repair.reaping.ReapEffect.AwaitMark;
 import io.gramme.repair.reaping.ReapEffect.Compare;
 import io.gramme.repair.reaping.ReapEffect.Confirm;
 import io.gramme.repair.reaping.ReapEffect.CountHints;
 import io.gramme.repair.reaping.ReapEffect.ReadRoots;
 import io.gramme.repair.reaping.ReapEffect.Reap;
 import io.gramme.repair.reaping.ReapEffect.Report;
-import io.gramme.repair.reaping.ReapEffect.StoreMark;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.DeletedKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -229,39 +228,22 @@ class ReapRoundTest {
     assertThat(effects).containsExactly(new Report(ReapEnding.NO_ANSWER, 0));
   }
 
-  /** An older disk has a lower mark than the one that all members have stored. */
   @Test
-  void reapsAfterAllMembersHaveStoredHigherMark() {
+  void drainsAfterMarkThatFollowsConfirmations() {
     confirmWithMarks();
-    assertThat(effects)
-        .containsExactly(
-            new StoreMark(ANN, ReapMark.NEW), new StoreMark(BOB, ReapMark.NEW), new AwaitAnswers());
+    assertThat(effects).containsExactly(new AwaitMark());
     effects.clear();
-    apply(round.onMarked(ANN, new ReapMark(7, 6)));
-    apply(round.onMarked(BOB, new ReapMark(4, 4)));
-    assertThat(effects)
-        .containsExactly(
-            new StoreMark(ANN, new ReapMark(8, 0)),
-            new StoreMark(BOB, new ReapMark(8, 0)),
-            new AwaitAnswers());
-    effects.clear();
-    apply(round.onMarked(ANN, new ReapMark(8, 6)));
-    apply(round.onMarked(BOB, new ReapMark(4, 4)));
-    assertThat(effects).as("a late answer").isEmpty();
-    apply(round.onMarked(BOB, new ReapMark(9, 4)));
-    assertThat(effects).contains(new StoreMark(BOB, new ReapMark(8, 8)));
-    effects.clear();
-    apply(round.onMarked(ANN, new ReapMark(8, 8)));
-    apply(round.onMarked(BOB, new ReapMark(9, 8)));
+    apply(round.onMarked());
     assertThat(effects).containsExactly(new AwaitDrained());
   }
 
-  @Test
-  void reapsNothingWhenMemberDoesNotStoreMark() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void reapsNothingWhenMemberDoesNotStoreMark(boolean isLost) {
     confirmWithMarks();
     effects.clear();
-    apply(round.onMarked(ANN, new ReapMark(7, 6)));
-    apply(round.onDeadline());
+    apply(isLost ? round.onFailure(BOB) : round.onDeadline());
+    apply(round.onMarked());
     assertThat(effects).containsExactly(new Report(ReapEnding.NO_ANSWER, 0));
   }
 
@@ -275,6 +257,7 @@ class ReapRoundTest {
     }
     apply(round.onConfirmed(ANN, List.of(CART)));
     effects.clear();
+    apply(round.onMarked());
     apply(round.onConfirmed(BOB, List.of(CART)));
   }
 
