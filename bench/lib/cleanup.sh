@@ -1,6 +1,10 @@
 # shellcheck shell=bash
-# Measures the cleanup of a saturated ring, for scripts/bench --expiry and --handoff. Source the files of that script first.
+# Measures the cleanup of a ring, for scripts/bench --expiry, --lifetime and --handoff. Source the files of that script first.
 # shellcheck disable=SC2154 # require_running_nodes sets targets, and scripts/bench its arguments.
+
+# shellcheck disable=SC2034 # scripts/bench passes it to the nodes.
+SHORT_DELAYS="-Dgramme.expiry.margin=2s -Dgramme.expiry.scan-every=5s -Dgramme.tombstones.grace=10s \
+-Dgramme.tombstones.reap-delay=5s -Dgramme.tombstones.scan-every=5s"
 
 # Prints the sum of the samples of all nodes whose name and labels match: metric_sum PATTERN
 metric_sum() {
@@ -56,6 +60,55 @@ expiry_run() {
     end_load
     "${@:2}" wipe
   done
+}
+
+# Prints the time, and the CPU time and the writes of all nodes.
+cpu_totals() { say "$(date +%s.%N) $(cpu_seconds) $(metric_sum vnode_writes_total)"; }
+
+# Runs a scenario of new keys to its end: write_keys SCENARIO OPTION...
+write_keys() { generate_load bench "${targets[@]/#/--node=}" ${options[@]+"${options[@]}"} "${@:2}" "$1" >&2; }
+
+# Waits until the ring has reaped as many records as it has written, except this number: await_reaping WRITES
+await_reaping() {
+  local begin=$SECONDS goal=$(($(metric_sum vnode_writes_total) - $1))
+  sleep 15
+  # A key that is written twice is reaped once.
+  while (($(metric_sum 'data_discarded_total.*tombstones_reaped') < goal - goal / 200)); do
+    ((SECONDS < begin + 120)) || die "The ring has not reaped its tombstones within two minutes."
+    sleep 2
+  done
+}
+
+# Prints the CPU time of the life of a key, less that of the idle ring: lifetime_run NAME COMMAND...
+lifetime_run() {
+  local staying
+  "${@:2}" start "$nodes"
+  require_running_nodes
+  write_keys staying-keys --set keys=1 --set length=2s
+  write_keys "${names[0]}" --set keys=1 --set length=2s
+  staying=$(metric_sum vnode_writes_total)
+  write_keys "${names[0]}" --stored --set length=15s
+  await_reaping "$staying"
+  {
+    cpu_totals
+    write_keys "${names[0]}" --stored
+    await_reaping "$staying"
+    cpu_totals
+    sleep 15
+    cpu_totals
+    write_keys staying-keys --stored
+    cpu_totals
+  } >"$STATE/totals"
+  say "| tree | keys | idle ring, CPU ms a second | key that stays, µs | key that expires and is reaped, µs | ratio |"
+  say "|---|---|---|---|---|---|"
+  awk -v name="$1" -v replicas="$((nodes < 3 ? nodes : 3))" '
+    { seconds[NR] = $1 - time; cpu[NR] = $2 - used; keys[NR] = ($3 - written) / replicas; time = $1; used = $2; written = $3 }
+    function micros(row) { return 1e6 * (cpu[row] - idle * seconds[row]) / keys[row] }
+    END {
+      idle = cpu[3] / seconds[3]
+      printf "| %s | %d | %d | %d | %d | %.2f |\n", name, keys[2], 1000 * idle, micros(4), micros(2), micros(2) / micros(4)
+    }' "$STATE/totals"
+  say
 }
 
 # Stops the last node for some minutes, and waits for its hints while the load continues: handoff_run NAME COMMAND...
