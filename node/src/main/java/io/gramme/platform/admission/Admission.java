@@ -2,6 +2,8 @@ package io.gramme.platform.admission;
 
 import io.gramme.platform.stats.NodeStats;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -29,8 +31,26 @@ public final class Admission extends AbstractBehavior<Admission.Command> {
 
   public sealed interface Command {}
 
-  /** Asks for one slice. Each request gets one answer, which can take minutes under load. */
-  public record Ask(WorkKind kind, ActorRef<Answer> replyTo) implements Command {}
+  /**
+   * Asks for the turn of a piece of work. The answer can take minutes under load.
+   *
+   * @param cost the slices of the work, at least 1. It begins with the first one; see {@link
+   *     SliceQueue} for the others
+   * @param patience the time for which the requester listens. The request then leaves the queue
+   *     without an answer, and costs nothing
+   */
+  public record Ask(WorkKind kind, int cost, Duration patience, ActorRef<Answer> replyTo)
+      implements Command {
+
+    public Ask {
+      if (cost < 1) throw new IllegalArgumentException("a cost of " + cost);
+    }
+
+    /** Asks for one slice, and waits for the answer. */
+    public Ask(WorkKind kind, ActorRef<Answer> replyTo) {
+      this(kind, 1, ChronoUnit.FOREVER.getDuration(), replyTo);
+    }
+  }
 
   /** Asks for the current {@link AdmissionView}. */
   public record Observe(ActorRef<AdmissionView> replyTo) implements Command {}
@@ -51,7 +71,7 @@ public final class Admission extends AbstractBehavior<Admission.Command> {
     WorkKind kind();
   }
 
-  /** The requester may do one slice of work now. */
+  /** The requester may do its work now. */
   public record Granted(WorkKind kind) implements Answer {}
 
   /** The queue for this kind of work is full. The requester can ask again later. */
@@ -114,7 +134,9 @@ public final class Admission extends AbstractBehavior<Admission.Command> {
   }
 
   private Behavior<Command> onAsk(Ask ask) {
-    if (grants.add(ask.kind(), ask.replyTo())) return serve();
+    long patienceNanos = TimeUnit.NANOSECONDS.convert(ask.patience());
+    var request = new SliceQueue.Request<>(ask.replyTo(), ask.cost(), now(), patienceNanos);
+    if (grants.add(ask.kind(), request)) return serve();
     ask.replyTo().tell(new Refused(ask.kind()));
     return this;
   }
@@ -142,7 +164,8 @@ public final class Admission extends AbstractBehavior<Admission.Command> {
 
   /** Grants the available slices. If requests still wait, a timer starts for the next slice. */
   private Behavior<Command> serve() {
-    for (var next : grants.grant(now())) next.requester().tell(new Granted(next.kind()));
+    for (var next : grants.grant(now()))
+      next.requester().ifPresent(it -> it.tell(new Granted(next.kind())));
     grants.untilSlice().ifPresent(delay -> timers.startSingleTimer(new SliceDue(), delay));
     return this;
   }

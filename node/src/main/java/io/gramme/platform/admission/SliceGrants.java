@@ -44,8 +44,8 @@ final class SliceGrants<A> {
   }
 
   /** Adds a request. Returns false if the queue of its kind is full. */
-  boolean add(WorkKind kind, A requester) {
-    if (queue.add(kind, requester)) return true;
+  boolean add(WorkKind kind, SliceQueue.Request<A> request) {
+    if (queue.add(kind, request)) return true;
     counts.put(kind, counts.get(kind).refusedOne());
     return false;
   }
@@ -69,8 +69,9 @@ final class SliceGrants<A> {
     usedOfShared = 0;
   }
 
-  /** Removes and returns the requests that get a slice now. */
+  /** Returns the slices that are due now, and removes the requests that get them. */
   List<SliceQueue.Next<A>> grant(long nowNanos) {
+    queue.removeAbandoned(nowNanos);
     List<SliceQueue.Next<A>> granted = new ArrayList<>();
     earned = grant(earned.at(nowNanos), WorkKind::isCleanup, granted);
     int ofEarned = granted.size();
@@ -79,7 +80,7 @@ final class SliceGrants<A> {
     return granted;
   }
 
-  /** The time from the last {@link #grant} to the next slice; empty if no request waits. */
+  /** The time from the last {@link #grant} to the next slice; empty if nothing needs one. */
   Optional<Duration> untilSlice() {
     if (!queue.hasAny(any -> true)) return Optional.empty();
     if (earned.rate() == 0 || !queue.hasAny(WorkKind::isCleanup))

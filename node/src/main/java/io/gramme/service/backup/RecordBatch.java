@@ -143,4 +143,9 @@ public record RecordBatch(List<Item> items, List<Long> revisions) {
       throw new MalformedBytesException(e.getMessage());
     }
   }
+
+  /** The cost for admission control. */
+  int slices() {
+    return Math.max(1, (items.size() + SLICE_ITEMS - 1) / SLICE_ITEMS);
+  }
 }

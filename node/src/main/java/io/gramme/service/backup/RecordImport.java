@@ -84,6 +84,7 @@ public record RecordImport(
     }
     if (batch.isConditional())
       return whenAdmitted(
+          batch,
           () ->
               within(
                   ROUND_TIMEOUT,
@@ -98,7 +99,7 @@ public record RecordImport(
             using(
                 MarkedFeature.EXPIRING_STATES,
                 batch.items().stream().anyMatch(item -> item.siblings().hasExpiringState()),
-                () -> whenAdmitted(merges)));
+                () -> whenAdmitted(batch, merges)));
   }
 
   private CompletionStage<AdminResult> using(
@@ -115,8 +116,9 @@ public record RecordImport(
         : CompletableFuture.completedStage(AdminResult.refused(obstacle.sentence()));
   }
 
-  private CompletionStage<AdminResult> whenAdmitted(Supplier<CompletionStage<AdminResult>> work) {
-    return admitted()
+  private CompletionStage<AdminResult> whenAdmitted(
+      RecordBatch batch, Supplier<CompletionStage<AdminResult>> work) {
+    return admitted(batch.slices())
         .thenCompose(
             isAdmitted -> isAdmitted ? work.get() : noAnswer("the admission control of this node"));
   }
@@ -129,31 +131,21 @@ public record RecordImport(
         : noAnswer("this node, which has received the batch after its deadline,");
   }
 
-  private CompletionStage<Boolean> admitted() {
+  private CompletionStage<Boolean> admitted(int slices) {
     return AskPattern.<Admission.Command, Admission.Answer>ask(
             admission,
-            replyTo -> new Admission.Ask(WorkKind.TRANSFER, replyTo),
+            replyTo -> new Admission.Ask(WorkKind.TRANSFER, slices, TIMEOUT, replyTo),
             TIMEOUT,
             system.scheduler())
         .handle((answer, failure) -> failure == null && answer instanceof Admission.Granted);
-  }
-
-  /**
-   * A batch waits for its first slice, and the next batches for its others. Otherwise a large one
-   * would never begin within its timeout at a low rate.
-   */
-  private void chargeFurtherSlices(int records) {
-    for (int paid = RecordBatch.SLICE_ITEMS; paid < records; paid += RecordBatch.SLICE_ITEMS)
-      admission.tell(new Admission.Ask(WorkKind.TRANSFER, system.ignoreRef()));
   }
 
   private static CompletionStage<AdminResult> noAnswer(String who) {
     return CompletableFuture.completedStage(new AdminResult.NoAnswer(who));
   }
 
-  /** The request counts no bytes, because the port has reserved those of the batch. */
+  /** The request counts no bytes, because the port has reserved those of the batch or range. */
   private CompletionStage<AdminResult> all(List<PendingRecord> records, Duration timeout) {
-    chargeFurtherSlices(records.size());
     CompletableFuture<AdminResult> result = new CompletableFuture<>();
     Runnable onEnded = () -> result.complete(result(records));
     coordinators.tell(

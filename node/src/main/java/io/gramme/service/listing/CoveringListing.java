@@ -133,7 +133,7 @@ public final class CoveringListing implements Listing {
     private CompletionStage<Admission.Answer> admitted(Duration left) {
       return AskPattern.<Admission.Command, Admission.Answer>ask(
               admission,
-              replyTo -> new Admission.Ask(WorkKind.LISTING, replyTo),
+              replyTo -> new Admission.Ask(WorkKind.LISTING, 1, left, replyTo),
               left,
               system.scheduler())
           .handle(

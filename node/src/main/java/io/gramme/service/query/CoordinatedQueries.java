@@ -78,7 +78,7 @@ public final class CoordinatedQueries implements Queries {
     long startNanos = System.nanoTime();
     AskPattern.<Admission.Command, Admission.Answer>ask(
             admission,
-            replyTo -> new Admission.Ask(WorkKind.LISTING, replyTo),
+            replyTo -> new Admission.Ask(WorkKind.LISTING, 1, request.timeout(), replyTo),
             request.timeout(),
             scheduler)
         .whenComplete(

@@ -128,6 +128,33 @@ class AdmissionTest {
   }
 
   @Test
+  void grantsOneSliceBesideTheDebtOfLargeBatches() {
+    TestProbe<Answer> batches = kit.createTestProbe();
+    for (int i = 0; i < 3; i++)
+      admission.tell(new Ask(WorkKind.TRANSFER, 16, Duration.ofSeconds(5), batches.ref()));
+    ask(WorkKind.TRANSFER);
+    batches.expectMessage(new Granted(WorkKind.TRANSFER));
+    pass(2, SLICE);
+
+    asker.expectMessage(new Granted(WorkKind.TRANSFER));
+    assertThat(view().queues().get(WorkKind.TRANSFER)).isEqualTo(new AdmissionView.Queue(2, 3, 0));
+    batches.expectNoMessage(Duration.ZERO);
+  }
+
+  @Test
+  void chargesNothingForRequestWhoseRequesterHasGivenUp() {
+    ask(WorkKind.LISTING);
+    asker.expectMessage(new Granted(WorkKind.LISTING));
+    admission.tell(new Ask(WorkKind.LISTING, 16, TICK, kit.system().ignoreRef()));
+    ask(WorkKind.LISTING);
+    view();
+    pass(SLICE);
+
+    assertThat(view().queues().get(WorkKind.LISTING)).isEqualTo(new AdmissionView.Queue(0, 2, 0));
+    asker.expectMessage(new Granted(WorkKind.LISTING));
+  }
+
+  @Test
   void reachesMaximumRateWhenNodeIsIdle() {
     pass(8, SECOND);
     assertThat(view().rate()).isEqualTo(1_000);

@@ -120,7 +120,9 @@ class BacklogSimulationTest {
   private void work() {
     List<SliceQueue.Next<WorkKind>> granted;
     do {
-      for (WorkKind kind : backlog.keySet()) if (backlog.get(kind) >= 1) grants.add(kind, kind);
+      for (WorkKind kind : backlog.keySet())
+        if (backlog.get(kind) >= 1)
+          grants.add(kind, new SliceQueue.Request<>(kind, 1, now, Long.MAX_VALUE));
       granted = grants.grant(now);
       for (var next : granted) {
         backlog.merge(next.kind(), -1.0, Double::sum);

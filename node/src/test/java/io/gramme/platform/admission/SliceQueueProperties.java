@@ -11,6 +11,7 @@ import java.util.Optional;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
 class SliceQueueProperties {
@@ -20,13 +21,13 @@ class SliceQueueProperties {
   @Property
   void servesEachKindInOrder(@ForAll @Size(max = 60) List<WorkKind> asks) {
     SliceQueue<Integer> queue = new SliceQueue<>(asks.size() + 1);
-    for (int i = 0; i < asks.size(); i++) queue.add(asks.get(i), i);
+    for (int i = 0; i < asks.size(); i++) queue.add(asks.get(i), request(i, 1));
     Map<WorkKind, Integer> last = new EnumMap<>(WorkKind.class);
     List<Next<Integer>> served = drain(queue);
     for (Next<Integer> next : served) {
-      assertThat(next.kind()).isEqualTo(asks.get(next.requester()));
-      assertThat(next.requester()).isGreaterThan(last.getOrDefault(next.kind(), -1));
-      last.put(next.kind(), next.requester());
+      assertThat(next.kind()).isEqualTo(asks.get(next.requester().orElseThrow()));
+      assertThat(next.requester().orElseThrow()).isGreaterThan(last.getOrDefault(next.kind(), -1));
+      last.put(next.kind(), next.requester().orElseThrow());
     }
     assertThat(served).hasSameSizeAs(asks);
     assertThat(queue.hasAny(any -> true)).isFalse();
@@ -36,7 +37,7 @@ class SliceQueueProperties {
   @Property
   void servesOtherKindsBeforeItRepeatsOne(@ForAll @Size(max = 60) List<WorkKind> asks) {
     SliceQueue<Integer> queue = new SliceQueue<>(asks.size() + 1);
-    for (int i = 0; i < asks.size(); i++) queue.add(asks.get(i), i);
+    for (int i = 0; i < asks.size(); i++) queue.add(asks.get(i), request(i, 1));
     Map<WorkKind, Integer> passedOver = new EnumMap<>(WorkKind.class);
     while (queue.hasAny(any -> true)) {
       WorkKind served = queue.next(any -> true).orElseThrow().kind();
@@ -53,9 +54,34 @@ class SliceQueueProperties {
     SliceQueue<Integer> queue = new SliceQueue<>(LIMIT);
     Map<WorkKind, Integer> asked = new EnumMap<>(WorkKind.class);
     for (WorkKind kind : asks) {
-      assertThat(queue.add(kind, 0)).isEqualTo(asked.merge(kind, 1, Integer::sum) <= LIMIT);
+      assertThat(queue.add(kind, request(0, 1)))
+          .isEqualTo(asked.merge(kind, 1, Integer::sum) <= LIMIT);
       assertThat(queue.waiting(kind)).isEqualTo(Math.min(LIMIT, asked.get(kind)));
     }
+  }
+
+  @Property
+  void chargesEachCostAndOwesLessThanOne(
+      @ForAll @Size(max = 30) List<@IntRange(min = 1, max = 16) Integer> costs) {
+    SliceQueue<Integer> queue = new SliceQueue<>(costs.size() + 1);
+    for (int cost : costs) queue.add(WorkKind.TRANSFER, request(cost, cost));
+    int debt = 0;
+    for (Next<Integer> next : drain(queue)) {
+      debt += next.requester().orElse(0) - 1;
+      assertThat(debt).isBetween(0, 15);
+    }
+    assertThat(debt).isZero();
+    assertThat(queue.waiting(WorkKind.TRANSFER)).isZero();
+  }
+
+  @Example
+  void grantsCostlyRequestAlthoughSingleOnesNeverEnd() {
+    SliceQueue<Integer> queue = new SliceQueue<>(100);
+    for (int i = 0; i < 2; i++) queue.add(WorkKind.TRANSFER, request(i, 3));
+    for (int i = 0; i < 50; i++) queue.add(WorkKind.TRANSFER, request(9, 1));
+
+    assertThat(drain(queue).stream().map(it -> it.requester().orElse(-1)))
+        .startsWith(0, -1, 9, -1, 1, -1, 9, -1, 9, 9);
   }
 
   @Example
@@ -63,6 +89,10 @@ class SliceQueueProperties {
     SliceQueue<Integer> queue = new SliceQueue<>(LIMIT);
     assertThat(queue.hasAny(any -> true)).isFalse();
     assertThat(queue.next(any -> true)).isEmpty();
+  }
+
+  private static SliceQueue.Request<Integer> request(int requester, int cost) {
+    return new SliceQueue.Request<>(requester, cost, 0, Long.MAX_VALUE);
   }
 
   private static List<Next<Integer>> drain(SliceQueue<Integer> queue) {

@@ -129,7 +129,7 @@ class RecordImportTest {
     int keys = 2 * RecordBatch.SLICE_ITEMS + 1;
     CompletableFuture<AdminResult> taken =
         take(IntStream.range(0, keys).mapToObj(i -> Key.of("shop", "k" + i)).toArray(Key[]::new));
-    grant();
+    assertThat(grant().cost()).isEqualTo(3);
     Bundle bundle = vnodes.expectMessageClass(Bundle.class);
     bundle.answer(
         ANN,
@@ -138,8 +138,18 @@ class RecordImportTest {
             .toList());
     assertThat(taken.join()).isInstanceOf(AdminResult.Done.class);
     assertThat(counted).hasValue(keys);
-    admission.receiveSeveralMessages(2);
     admission.expectNoMessage(Duration.ZERO);
+  }
+
+  @Test
+  void acceptsTheResponsesToABundleInSeveralMessages() {
+    ringOf(ANN);
+    CompletableFuture<AdminResult> taken = take(CART, Key.of("shop", "list"));
+    grant();
+    Bundle bundle = vnodes.expectMessageClass(Bundle.class);
+    for (VnodeProtocol.Command merge : bundle.commands())
+      bundle.answer(ANN, List.of(new VnodeProtocol.Stored(merge.request(), ANN)));
+    assertThat(taken.join()).isInstanceOf(AdminResult.Done.class);
   }
 
   @Test
@@ -439,9 +449,10 @@ class RecordImportTest {
     return (Merge) Iterables.getOnlyElement(vnodes.expectMessageClass(Bundle.class).commands());
   }
 
-  private void grant() {
+  private Admission.Ask grant() {
     Admission.Ask ask = admission.expectMessageClass(Admission.Ask.class);
     ask.replyTo().tell(new Granted(ask.kind()));
+    return ask;
   }
 
   private CompletableFuture<AdminResult> take(Key... keys) {
