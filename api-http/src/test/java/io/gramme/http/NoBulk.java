@@ -13,8 +13,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Leaves all work to the requests for single keys. */
+/** Leaves all work to the requests for single keys, unless a test sets a result. */
 final class NoBulk implements BulkRecords {
+
+  /** Results that a test sets. */
+  volatile Map<Key, Siblings> agreed = Map.of();
+
+  volatile CompletionStage<Optional<Deleted>> deleted =
+      CompletableFuture.completedStage(Optional.empty());
 
   @Override
   public Quorum readQuorum(Bucket bucket) {
@@ -28,7 +34,7 @@ final class NoBulk implements BulkRecords {
 
   @Override
   public CompletionStage<Map<Key, Siblings>> read(List<Key> keys) {
-    return CompletableFuture.completedStage(Map.of());
+    return CompletableFuture.completedStage(agreed);
   }
 
   @Override
@@ -38,6 +44,6 @@ final class NoBulk implements BulkRecords {
 
   @Override
   public CompletionStage<Optional<Deleted>> delete(Start start) {
-    return CompletableFuture.completedStage(Optional.empty());
+    return deleted;
   }
 }

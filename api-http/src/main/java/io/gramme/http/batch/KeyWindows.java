@@ -37,10 +37,27 @@ public final class KeyWindows {
       long otherBytes,
       KeyWindow.Request<T> each,
       Function<Queue<T>, CompletionStage<Response>> respond) {
+    return runHolding(0, request, bounds, otherBytes, each, respond);
+  }
+
+  /**
+   * As {@link #run}, for a request that already holds records. They share the reservation of the
+   * results, because only the single reservation of a client may exceed the limit.
+   */
+  public <T extends KeyWindow.Result> DeferredResponse runHolding(
+      long heldBytes,
+      Request request,
+      KeyWindow.Bounds bounds,
+      long otherBytes,
+      KeyWindow.Request<T> each,
+      Function<Queue<T>, CompletionStage<Response>> respond) {
     ByteBudget.Reservation memory = responses.open(request.client()::requester);
+    if (!memory.resize(heldBytes))
+      return DeferredResponse.now(Response.overloaded(memory.refusal()));
     // Results that took all room would leave none for their own response.
     LongPredicate hasRoom =
-        bytes -> memory.resize(bytes <= ByteBudget.LARGE_BYTES ? 0 : bytes + otherBytes);
+        bytes ->
+            memory.resize(heldBytes + (bytes <= ByteBudget.LARGE_BYTES ? 0 : bytes + otherBytes));
     var window =
         new KeyWindow<>(bounds, new KeyWindow.Room(places, hasRoom, System::nanoTime), each);
     CompletionStage<Response> response =

@@ -1,5 +1,6 @@
 package io.gramme.http.bucket;
 
+import io.gramme.api.limits.ByteBudget;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Key;
 import io.gramme.http.exchange.BucketPath;
@@ -10,9 +11,15 @@ import io.gramme.service.bulk.BulkRecords;
 import io.gramme.service.bulk.Range;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
-/** Reads and deletes the ranges of a bucket, for export and {@code empty}. Thread-safe. */
-public record RangesResource(BulkRecords bulk) {
+/**
+ * Reads and deletes the ranges of a bucket, for export and {@code empty}. Thread-safe.
+ *
+ * @param responses the memory for responses
+ */
+public record RangesResource(BulkRecords bulk, ByteBudget responses) {
 
   /**
    * {@code GET .../ranges?partition=3&after=NAME}: a {@link Range}. {@code DELETE} deletes its
@@ -30,8 +37,19 @@ public record RangesResource(BulkRecords bulk) {
           Response.text(400, "partition must be a number, and after the name of a key\n"));
     var start = new BulkRecords.Start(path.toBucket(), Integer.parseInt(partition.get()), after);
     return isDelete
-        ? DeferredResponse.later(bulk.delete(start), it -> orNone(it.map(RangesResource::of)))
+        ? DeferredResponse.later(delete(request, start), it -> orNone(it.map(RangesResource::of)))
         : DeferredResponse.later(bulk.read(start), it -> orNone(it.map(RangesResource::of)));
+  }
+
+  /** The range stays in memory while each of its batches waits for admission control. */
+  private CompletionStage<Optional<BulkRecords.Deleted>> delete(
+      Request request, BulkRecords.Start start) {
+    ByteBudget.Reservation memory = responses.open(request.client()::requester);
+    if (!memory.resize(Range.MEMORY_BYTES))
+      return CompletableFuture.completedStage(Optional.empty());
+    return CompletableFuture.completedStage(start)
+        .thenCompose(bulk::delete)
+        .whenComplete((done, failure) -> memory.release());
   }
 
   private static Response of(Range range) {

@@ -90,14 +90,16 @@ public final class RecordsResource {
     }
   }
 
-  /** Reads the keys that are not known yet one by one. */
+  /** Reads the keys that are not known yet one by one. The known ones count meanwhile. */
   private DeferredResponse read(
       Request request,
       List<Key> keys,
       ReadOptions options,
       Map<Key, Siblings> known,
       long nowMillis) {
-    return windows.run(
+    boolean waits = known.size() < keys.size();
+    return windows.runHolding(
+        waits ? known.values().stream().mapToLong(Siblings::maxEncodedBytes).sum() : 0,
         request,
         new KeyWindow.Bounds(keys.size(), PAGE_BYTES, options.timeout()),
         ByteBudget.LARGE_BYTES,

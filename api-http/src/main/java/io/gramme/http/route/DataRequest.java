@@ -7,7 +7,6 @@ import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import io.gramme.http.bucket.PropertiesResource;
-import io.gramme.http.bucket.RangesResource;
 import io.gramme.http.bucket.TypesResource;
 import io.gramme.http.datatype.DataTypeResource;
 import io.gramme.http.exchange.BucketPath;
@@ -146,9 +145,7 @@ record DataRequest(Request request, Resources to, AuditedRequests audited) {
       case INDEXES -> indexes().deferred(request, path, props);
       case PERMISSIONS -> DeferredResponse.now(DataPermissions.shown(request, path));
       case RECORDS -> to.records().deferred(request, path);
-      case RANGES ->
-          audited.changed(
-              request, "ranges", new RangesResource(to.services().bulk()).deferred(request, path));
+      case RANGES -> audited.changed(request, "ranges", to.ranges().deferred(request, path));
       case CHANGES ->
           to.feeds()
               .deferred(request, path, props, () -> measurement(Operation.CHANGES, path.type()));

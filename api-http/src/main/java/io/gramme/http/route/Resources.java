@@ -14,6 +14,7 @@ import io.gramme.http.batch.KeyWindows;
 import io.gramme.http.bucket.ChangesResource;
 import io.gramme.http.bucket.ListingResource;
 import io.gramme.http.bucket.PropertiesResource;
+import io.gramme.http.bucket.RangesResource;
 import io.gramme.http.bucket.RecordsResource;
 import io.gramme.http.bucket.RestoreResource;
 import io.gramme.http.bucket.TypesResource;
@@ -37,6 +38,7 @@ public record Resources(
     QueryResource queries,
     ChangesResource feeds,
     RecordsResource records,
+    RangesResource ranges,
     BatchResource batches,
     PropertiesResource properties,
     TypesResource types,
@@ -80,6 +82,7 @@ public record Resources(
             memory.responses()),
         new ChangesResource(services.feeds(), services.store()::nowMillis, limits),
         new RecordsResource(services.store(), services.bulk(), services.admin(), limits, windows),
+        new RangesResource(services.bulk(), memory.responses()),
         new BatchResource(services.store(), windows, services.metrics().requests(), limits),
         properties,
         types,

@@ -12,6 +12,7 @@ package io.gramme.api.limits;
  *       {@code /admin}, a list;
  *   <li>a list that is sent in one piece, from its first name, as JSON text;
  *   <li>the records of an export or import that are read, while other reads of their page run;
+ *   <li>a range that is deleted, until its last batch has ended;
  *   <li>the documents of a streamed list that the client has not received.
  * </ul>
  *

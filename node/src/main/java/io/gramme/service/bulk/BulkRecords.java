@@ -53,7 +53,8 @@ public interface BulkRecords {
 
   /**
    * Reads the next range of a bucket with last-write-wins, and deletes the values that it has read.
-   * If the result is empty, nothing has changed.
+   * If the result is empty, nothing has changed. The caller reserves {@link Range#MEMORY_BYTES}
+   * until then.
    */
   CompletionStage<Optional<Deleted>> delete(Start start);
 }

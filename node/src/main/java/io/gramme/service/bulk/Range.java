@@ -26,6 +26,9 @@ import java.util.function.UnaryOperator;
  */
 public record Range(int partitions, List<RangeEntry> entries, Blob last) {
 
+  /** The memory of a full range: its records, and as much again for the objects of its entries. */
+  public static final int MEMORY_BYTES = 2 * ReadRange.MAX_BYTES;
+
   private static final int FORMAT = 1;
 
   public Range {
