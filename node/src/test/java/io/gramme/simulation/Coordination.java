@@ -56,7 +56,12 @@ final class Coordination implements Transport {
         node,
         there ->
             RunningBundle.begin(
-                bundle, partition -> part -> there.enqueue(() -> perform(there, part))));
+                bundle,
+                partition -> part -> there.enqueue(() -> perform(there, part)),
+                (delay, check) -> {
+                  there.after(delay, check);
+                  return () -> {};
+                }));
   }
 
   /** Other messages, pauses and crashes can come between two parts of a bundle. */

@@ -5,6 +5,7 @@ import io.gramme.core.model.Partitions;
 import io.gramme.platform.stats.Metric;
 import io.gramme.replica.vnode.protocol.BatchProtocol.CommandBatch;
 import io.gramme.replica.vnode.protocol.BundleProtocol.Bundle;
+import io.gramme.replica.vnode.protocol.BundleProtocol.PerformPart;
 import io.gramme.replica.vnode.protocol.QueryProtocol.SearchPartitions;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Input;
@@ -16,8 +17,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
@@ -98,11 +101,15 @@ public final class Vnodes extends AbstractBehavior<Input> {
   private Consumer<Command> mailboxOf(int partition) {
     if (partition >= 0 && partition < Partitions.MAX_COUNT)
       return vnodes.computeIfAbsent(partition, it -> open(it)::tell);
-    return command ->
-        command
-            .replyTo()
-            .tell(
-                new Refused(command.request(), dependencies.node().id(), Reason.NO_SUCH_PARTITION));
+    return this::refuseWithoutPartition;
+  }
+
+  private void refuseWithoutPartition(Command command) {
+    Function<Command, Reply> refusal =
+        it -> new Refused(it.request(), dependencies.node().id(), Reason.NO_SUCH_PARTITION);
+    if (command instanceof PerformPart part)
+      part.commands().stream().map(refusal).forEach(part.replies());
+    else command.replyTo().tell(refusal.apply(command));
   }
 
   private Behavior<Input> onCommandBatch(CommandBatch batch) {
@@ -111,7 +118,12 @@ public final class Vnodes extends AbstractBehavior<Input> {
   }
 
   private Behavior<Input> onBundle(Bundle bundle) {
-    RunningBundle.begin(bundle, this::mailboxOf);
+    ActorSystem<?> system = getContext().getSystem();
+    RunningBundle.begin(
+        bundle,
+        this::mailboxOf,
+        (delay, task) ->
+            system.scheduler().scheduleOnce(delay, task, system.executionContext())::cancel);
     return this;
   }
 

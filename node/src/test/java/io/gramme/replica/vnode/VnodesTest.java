@@ -13,6 +13,8 @@ import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Value;
 import io.gramme.replica.vnode.protocol.BatchProtocol;
+import io.gramme.replica.vnode.protocol.BundleProtocol.Bundle;
+import io.gramme.replica.vnode.protocol.BundleProtocol.BundleAnswered;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.CreateVersion;
@@ -24,7 +26,9 @@ import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.VersionCreated;
 import io.gramme.storage.DataDirectory;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -95,6 +99,52 @@ class VnodesTest {
       get(partition);
       replies.expectMessage(new Refused(1, ANN, Reason.NO_SUCH_PARTITION));
     }
+  }
+
+  @Test
+  void rejectsOnlyTheCommandsOfABundleWithAnInvalidPartition() {
+    tellBundle(vnodes, -1, -1, 4);
+
+    assertThat(repliesToBundle(3))
+        .containsExactlyInAnyOrder(
+            new Refused(0, ANN, Reason.NO_SUCH_PARTITION),
+            new Refused(1, ANN, Reason.NO_SUCH_PARTITION),
+            new KeyRead(2, ANN, Siblings.NONE, ReplicationPolicy.NONE, true));
+  }
+
+  @Test
+  void respondsToABundleWithoutItsStuckVnode() {
+    CompletableFuture<Void> opened = new CompletableFuture<>();
+    ActorRef<Command> withStuck =
+        kit.spawn(
+            Vnodes.create(
+                partition -> {
+                  if (partition == 3) opened.join();
+                  return directory.store(partition);
+                },
+                MemoryVnodes.dependencies(
+                    directory, () -> 1, VerifiedReplicas.allVerified(), new Fences())));
+    try {
+      tellBundle(withStuck, 3, 4, 5);
+      assertThat(repliesToBundle(2)).extracting(Reply::request).containsExactlyInAnyOrder(1L, 2L);
+    } finally {
+      opened.complete(null);
+    }
+    assertThat(repliesToBundle(1)).extracting(Reply::request).containsExactly(0L);
+  }
+
+  /** The number of each read is its place. */
+  private void tellBundle(ActorRef<Command> to, int... partitions) {
+    List<Command> reads = new ArrayList<>();
+    for (int partition : partitions)
+      reads.add(new Get(reads.size(), partition, CART, 1, replies.getRef()));
+    to.<VnodeProtocol.Input>unsafeUpcast().tell(new Bundle(reads));
+  }
+
+  private List<Reply> repliesToBundle(int count) {
+    List<Reply> all = new ArrayList<>();
+    while (all.size() < count) all.addAll(BundleAnswered.unpack(replies.receiveMessage()));
+    return all;
   }
 
   @Test

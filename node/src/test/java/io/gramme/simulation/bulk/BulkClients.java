@@ -8,7 +8,11 @@ import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Value;
+import io.gramme.replica.vnode.protocol.BundleProtocol.BundleAnswered;
+import io.gramme.replica.vnode.protocol.BundleProtocol.PerformPart;
 import io.gramme.replica.vnode.protocol.RangeProtocol.RangeEntry;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.service.backup.RecordBatch;
@@ -61,6 +65,23 @@ public final class BulkClients implements Clients {
     for (int i = 0; i < KEYS; i++)
       histories.computeIfAbsent(keyOf(Blob.utf8("b" + i)), BulkHistory::new);
     world.observe(new BulkFaults(world));
+  }
+
+  /** Some vnodes are late with their part of a bundle. Other stalls rarely hit one. */
+  @Override
+  public void serve(NodeProcess at, Command command, Consumer<Command> vnode) {
+    if (command instanceof PerformPart && world.hasFaults() && random.chance(15))
+      at.after(random.between(50, 600), () -> vnode.accept(command));
+    else vnode.accept(command);
+  }
+
+  /** A complete response has a reply with the number of its bundle. */
+  @Override
+  public Reply onResponse(NodeProcess asker, Reply reply) {
+    if (reply instanceof BundleAnswered all
+        && all.replies().stream().noneMatch(it -> it.request() == all.request()))
+      world.count(BulkEvent.PARTIAL_RESPONSES_TO_BUNDLES, 1);
+    return reply;
   }
 
   private static Key keyOf(Blob name) {

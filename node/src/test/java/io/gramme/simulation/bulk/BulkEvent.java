@@ -6,6 +6,8 @@ public enum BulkEvent {
   PROMISED_KEYS_OF_BATCHES,
   PROMISED_KEYS_OF_RANGES,
   KEYS_LEFT_TO_SINGLE_READS,
+  /** Responses that have only some parts of their bundle, because a vnode was late. */
+  PARTIAL_RESPONSES_TO_BUNDLES,
   RANGES_DURING_MOVES,
   KEYS_DELETED_BY_RANGES,
   /** Writes between the read of a range and its tombstones. */

@@ -13,8 +13,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * A <i>bundle</i> has the reads or merges that one bulk request sends to one node. They travel as
- * one message, and so do their responses. A replica decides about each command as if it came alone.
- * Part of the {@link VnodeProtocol}.
+ * one message, and so do their responses, unless a vnode is late. A replica decides about each
+ * command as if it came alone. Part of the {@link VnodeProtocol}.
  */
 public interface BundleProtocol {
 
@@ -49,7 +49,10 @@ public interface BundleProtocol {
   }
 
   /**
-   * @param replies one for each command, in any order
+   * Responses to the commands of a bundle. Each command has its own in exactly one such message.
+   * Every version that sends bundles counts them singly, so it accepts several messages.
+   *
+   * @param replies at least one, in any order
    */
   record BundleAnswered(long request, NodeId from, List<Reply> replies) implements Reply {
 
