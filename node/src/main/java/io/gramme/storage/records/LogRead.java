@@ -1,6 +1,5 @@
 package io.gramme.storage.records;
 
-import io.gramme.core.model.Durability;
 import io.gramme.core.model.LogPage;
 import io.gramme.core.model.LogPosition;
 import io.gramme.storage.commit.GroupCommit;
@@ -74,6 +73,6 @@ record LogRead(
             listener.failed();
           }
         };
-    writer.submitShrinking(List.of(), 0, Durability.SYNC, afterSync);
+    writer.syncAll(afterSync);
   }
 }

@@ -83,6 +83,7 @@ class ChangeLogsTest extends LogFixture {
     disk.goOn();
     assertThat(page.join()).isInstanceOf(LogPage.class);
     assertThat(directory.writer().stats().totals().syncedBatches()).isEqualTo(syncs + 1);
+    assertThat(disk.fullSyncs()).isOne();
   }
 
   @Test
