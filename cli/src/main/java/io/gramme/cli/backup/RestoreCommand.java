@@ -218,10 +218,14 @@ public final class RestoreCommand {
             .formatted(
                 taken.truncatedTo(ChronoUnit.SECONDS),
                 BackupAge.text(Duration.between(taken, Instant.now()))));
-    if (has(WHOLE_CLUSTER))
-      console.line(
-          "The node no longer joins its original ring. Start all restored members: until then,"
-              + " another restore of the same ring can join them.");
+    if (!has(WHOLE_CLUSTER)) return;
+    console.line(
+        "Restore all members from one run of backup --all. Keys that only this node stores, as with"
+            + " n_val 1, return to this time, with those that were deleted since, even if the"
+            + " backups of the others are newer.");
+    console.line(
+        "The node no longer joins its original ring. Start all restored members: until then,"
+            + " another restore of the same ring can join them.");
   }
 
   private void warnOfConsistentTypes(boolean isOld) {

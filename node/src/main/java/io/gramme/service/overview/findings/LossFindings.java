@@ -48,10 +48,11 @@ record LossFindings(ClusterState cluster, RingHealth ring) {
         member.id() + " has returned with an empty or older disk.",
         "Keys with %s may be lost, in %s."
             .formatted(areSingle ? "one replica" : "few replicas", Names.first(buckets)),
-        "Restore them from a backup, or write them again. "
+        "Write them again, or take them from a backup with export --from-backup and import"
+            + " --add-missing. That also brings back the keys that were deleted since the backup. "
             + end(LostDataFile.NAME, member)
-            + " Show how to restore:",
-        cluster.commandLine().program() + " help restore");
+            + " Show how to export:",
+        cluster.commandLine().program() + " help export");
   }
 
   private Problem lostDeletes(MemberState member) {
