@@ -48,7 +48,8 @@ final class NodeStandings {
         if (slow.contains(node)) yield Preference.DOUBTFUL;
         yield node.equals(plan.self()) ? Preference.THIS_NODE : Preference.REACHABLE;
       }
-      case LATE, SUSPECTED -> Preference.DOUBTFUL;
+      case LATE -> Preference.DOUBTFUL;
+      case SUSPECTED -> Preference.SUSPECTED;
       case UNREACHABLE, WITHOUT_INDEXES -> Preference.UNUSABLE;
     };
   }

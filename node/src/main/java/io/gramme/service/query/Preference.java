@@ -7,8 +7,10 @@ enum Preference {
   AWAITED,
   THIS_NODE,
   REACHABLE,
-  /** Its node is suspected, or another request to it is overdue. */
+  /** Its node is late, or another request to it is overdue. */
   DOUBTFUL,
+  /** Its node is probably down, while a late one responds. */
+  SUSPECTED,
   OVERDUE,
   UNUSABLE;
 
@@ -19,6 +21,6 @@ enum Preference {
 
   /** Whether the replica needs a request if it is selected. */
   boolean needsRequest() {
-    return this == THIS_NODE || this == REACHABLE || this == DOUBTFUL;
+    return this == THIS_NODE || this == REACHABLE || this == DOUBTFUL || this == SUSPECTED;
   }
 }

@@ -276,6 +276,15 @@ class IndexRoundTest {
     assertThat(page(10)).isInstanceOf(Page.class);
   }
 
+  /** The loss of one member is a busy moment, in which another can become late. */
+  @Test
+  void asksLateMemberBeforeSuspectedOne() {
+    ring.standings.put(BOB, Standing.SUSPECTED);
+    ring.standings.put(CAT, Standing.LATE);
+    assertThat(page(10)).isInstanceOf(Page.class);
+    assertThat(ring.effects(Search.class)).map(Search::node).contains(CAT).doesNotContain(BOB);
+  }
+
   @Test
   void rejectsQuorumAboveReplicasOfBucket() {
     r = Quorum.of(4);
