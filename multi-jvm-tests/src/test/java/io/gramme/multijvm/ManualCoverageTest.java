@@ -29,8 +29,9 @@ record ManualCoverageTest(DocumentationRun run) {
   @Test
   @Order(1)
   void runsEveryDocumentedCommandThatMeasuresNothing() {
-    // SoakTest runs the soak itself.
+    // SoakTest and DrillTest run the soak and the drill themselves.
     run.typed("scripts/soak --help");
+    run.typed("scripts/drill --help");
     List<Document> pages =
         Document.all(ROOT).stream().filter(page -> !MEASURING_PAGES.contains(page.name())).toList();
     assertThat(run.scripts())
