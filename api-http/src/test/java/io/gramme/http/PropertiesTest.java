@@ -7,6 +7,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.gramme.core.model.Bucket;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -159,6 +160,7 @@ class PropertiesTest {
   @Test
   void storesPropertiesWithoutEffectAndNamesThemInResponseAndLog() {
     ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.list = new CopyOnWriteArrayList<>();
     log.start();
     Logger logger = (Logger) LoggerFactory.getLogger("io.gramme.api.buckets");
     logger.addAppender(log);

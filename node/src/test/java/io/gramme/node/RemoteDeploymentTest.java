@@ -9,6 +9,7 @@ import ch.qos.logback.core.read.ListAppender;
 import com.typesafe.config.ConfigFactory;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Deploy;
@@ -52,6 +53,7 @@ class RemoteDeploymentTest {
 
   @BeforeEach
   void listen() {
+    log.list = new CopyOnWriteArrayList<>();
     log.start();
     logger.addAppender(log);
   }
@@ -108,7 +110,6 @@ class RemoteDeploymentTest {
   }
 
   private boolean hasLogged(String message) {
-    return log.list.stream().toList().stream()
-        .anyMatch(event -> event.getFormattedMessage().contains(message));
+    return log.list.stream().anyMatch(event -> event.getFormattedMessage().contains(message));
   }
 }

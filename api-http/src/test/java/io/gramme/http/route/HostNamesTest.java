@@ -11,6 +11,7 @@ import io.gramme.config.SettingRefusedException;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
@@ -143,6 +144,7 @@ class HostNamesTest {
   @ValueSource(strings = {LOOPBACK, EVERYWHERE})
   void logsEachUnknownNameOnceUpToLimit(String listensAt) {
     ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.list = new CopyOnWriteArrayList<>();
     log.start();
     LOGGER.addAppender(log);
     try {

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.iq80.leveldb.CompressionType;
 import org.iq80.leveldb.DB;
@@ -166,6 +167,7 @@ class ControlJournalTest {
   void reportsNoDamageAfterFirstStartWithoutJournal() {
     Logger logger = (Logger) LoggerFactory.getLogger(ControlJournal.class);
     ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.list = new CopyOnWriteArrayList<>();
     log.start();
     logger.addAppender(log);
     open(data).close();
