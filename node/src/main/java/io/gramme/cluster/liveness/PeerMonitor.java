@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -261,7 +262,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
     publish();
     reachNodesWithoutRing(answers);
     checkReady(results);
-    Duration pause = pace.pauseAfter(stateAfter(results));
+    Duration pause = pace.pauseAfter(stateAfter(results), ThreadLocalRandom.current().nextDouble());
     getContext().scheduleOnce(pause, getContext().getSelf(), new ProbesDue());
     return this;
   }
@@ -308,7 +309,8 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
    */
   private Behavior<Command> onProbeReceived(ProbeReceived message) {
     NodeId asker = message.asker();
-    Optional<String> endpoint = peerTable.endpointToProbeBack(asker, now());
+    Optional<String> endpoint =
+        peerTable.endpointToProbeBack(asker, bootstrap.clusterId(), cluster.reports(), now());
     if (endpoint.isEmpty() || !probedAskers.add(asker)) return this;
     getContext()
         .pipeToSelf(

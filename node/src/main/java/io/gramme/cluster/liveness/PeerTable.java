@@ -264,10 +264,15 @@ record PeerTable(
   }
 
   /** The HTTP address of a node that has probed this one; empty if this node knows that it runs. */
-  Optional<String> endpointToProbeBack(NodeId asker, long nowMillis) {
-    return addresses.answeredSince(asker, nowMillis - RECENT_ANSWER_MILLIS)
-        ? Optional.empty()
-        : endpoints.of(asker);
+  Optional<String> endpointToProbeBack(
+      NodeId asker,
+      String clusterId,
+      Function<PeerAddresses.Entry, ClusterReport> reports,
+      long nowMillis) {
+    if (addresses.answeredSince(asker, nowMillis - RECENT_ANSWER_MILLIS)) return Optional.empty();
+    return endpoints
+        .of(asker)
+        .filter(http -> !withoutWell(Map.of(asker, http), clusterId, reports).isEmpty());
   }
 
   private static Set<NodeId> inTurn(List<NodeId> nodes, int turn) {

@@ -39,9 +39,16 @@ final class ProbePace {
     return true;
   }
 
-  /** Ends a round, and returns the time until the next one. */
-  Duration pauseAfter(State found) {
+  /**
+   * Ends a round, and returns the time until the next one. The long pause varies, because members
+   * that probe in step would all be busy at the same moment.
+   *
+   * @param random a random number from 0 to 1
+   */
+  Duration pauseAfter(State found, double random) {
     state = found;
-    return found == State.WHOLE ? longPause : shortPause;
+    return found == State.WHOLE
+        ? longPause.minusMillis((long) (random * shortPause.toMillis()))
+        : shortPause;
   }
 }

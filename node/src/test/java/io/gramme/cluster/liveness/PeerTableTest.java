@@ -60,6 +60,17 @@ class PeerTableTest {
   }
 
   @Test
+  void probesBackOnlyPeerThatIsNotKnownToBeWell() {
+    PeerTable table = TABLE.answered(at(new ProbeAnswer(BOB, 1, address(BOB), "own", 3)), 5);
+    assertThat(table.endpointToProbeBack(BOB, "own", entry -> ClusterReport.ANSWERS, 1_000))
+        .isEmpty();
+    assertThat(table.endpointToProbeBack(BOB, "own", entry -> ClusterReport.SILENT, 1_000))
+        .isPresent();
+    assertThat(table.endpointToProbeBack(CAT, "own", entry -> ClusterReport.ANSWERS, 1_000))
+        .isPresent();
+  }
+
+  @Test
   void allowsBatchesAndQueriesOnlyForStartThatReportedThem() {
     PeerTable released = TABLE.answered(at(answer(BOB, 1)), 5);
     PeerTable current = TABLE.answered(at(new ProbeAnswer(BOB, 1, address(BOB), "", 0)), 5);

@@ -24,13 +24,20 @@ class ProbePaceTest {
   @Test
   void searchesOftenForMissingMember() {
     Duration every = Duration.ofMillis(500);
-    assertThat(new ProbePace(every).pauseAfter(State.SEARCHING)).isEqualTo(every);
+    assertThat(new ProbePace(every).pauseAfter(State.SEARCHING, 1)).isEqualTo(every);
+  }
+
+  @Test
+  void variesLongPauseButNeverExtendsIt() {
+    ProbePace pace = new ProbePace(Duration.ofMillis(500));
+    assertThat(pace.pauseAfter(State.WHOLE, 0)).hasMillis(2_000);
+    assertThat(pace.pauseAfter(State.WHOLE, 1)).hasMillis(1_500);
   }
 
   private static List<Long> fullRounds(State state) {
     ProbePace pace = new ProbePace(Duration.ofMillis(500));
     List<Long> times = new ArrayList<>();
-    for (long now = 0; now <= 4_000; now += pace.pauseAfter(state).toMillis())
+    for (long now = 0; now <= 4_000; now += pace.pauseAfter(state, 0).toMillis())
       if (pace.beginsFullRound(now)) times.add(now);
     return times;
   }

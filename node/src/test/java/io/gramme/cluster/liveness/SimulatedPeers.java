@@ -56,7 +56,7 @@ public final class SimulatedPeers {
 
   /** Whether this node probes a node that has probed it. */
   public boolean probesBack(NodeId asker, long nowMillis) {
-    return table.endpointToProbeBack(asker, nowMillis).isPresent();
+    return table.endpointToProbeBack(asker, "", reports, nowMillis).isPresent();
   }
 
   /** Ends a round of probes. */
