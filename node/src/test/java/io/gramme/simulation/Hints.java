@@ -36,8 +36,6 @@ public final class Hints implements DamageReporter {
 
   private HintsView view = HintsView.NONE;
   private boolean isReading;
-  private boolean hasRepaired;
-  private boolean areAllRefused;
 
   Hints(NodeProcess process) {
     this.process = process;
@@ -70,13 +68,11 @@ public final class Hints implements DamageReporter {
 
   private void onView(HintsView view) {
     this.view = view;
-    hasRepaired = view.pendingRepairs().isEmpty();
-    areAllRefused = view.hints() > 0 && view.document().deliverable() == 0;
   }
 
   /** Whether the node has left, and has only hints that the ring refuses. */
   boolean areAllRefused() {
-    return areAllRefused;
+    return view.hints() > 0 && view.document().deliverable() == 0;
   }
 
   public HintStore store() {
@@ -85,7 +81,7 @@ public final class Hints implements DamageReporter {
 
   /** Whether it has completed its range repairs. After a failed write, one stays on the disk. */
   boolean hasRepaired() {
-    return hasRepaired;
+    return !view.equals(HintsView.NONE) && view.pendingRepairs().isEmpty();
   }
 
   void onTick() {

@@ -56,8 +56,7 @@ final class Repair implements RunningSessions.Ports<SessionRunner> {
   void onTick() {
     RaisedReplicas before = sessions.raised();
     LateRecordsTick.pass(process.lateRecords, sessions);
-    sessions.onHints(process.hints.view(), process.replica.hintsReceived);
-    sessions.onTick(machine.hasPendingHints());
+    sessions.onTick(process.hints.view(), process.replica.hintsReceived);
     if (!sessions.raised().equals(before)) machine.directory.filledReplicas = sessions.filled();
   }
 

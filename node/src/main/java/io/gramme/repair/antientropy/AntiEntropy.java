@@ -222,9 +222,8 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
 
   private Behavior<Command> onTickDue(TickDue message) {
     sessions.onLateRecords(dependencies.lateRecords().take());
-    HintsView hints = dependencies.hints().get();
-    sessions.onHints(hints, node.stats().total(Metric.HINTS_RECEIVED));
-    if (sessions.onTick(!hints.isEmpty())) publish();
+    long received = node.stats().total(Metric.HINTS_RECEIVED);
+    if (sessions.onTick(dependencies.hints().get(), received)) publish();
     dependencies.filledFile().store(filled);
     return this;
   }

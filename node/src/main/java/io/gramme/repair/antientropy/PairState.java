@@ -86,7 +86,7 @@ final class PairState {
     returnedAt = sequence;
   }
 
-  /** Moves the next session to this time, unless it is urgent or was postponed too often. */
+  /** Moves the next regular session to this time, unless it was postponed too often. */
   void postpone(long millis) {
     if (postponements == MAX_POSTPONEMENTS) return;
     postponements++;

@@ -228,14 +228,8 @@ public final class RunningSessions<S> {
     beginDue();
   }
 
-  /**
-   * Lets the comparisons with returned peers wait while hints remain. Precedes each {@link
-   * #onTick}.
-   *
-   * @param stored the hints that this node stores for others
-   * @param received the number of hints that its replicas have received since its start
-   */
-  public void onHints(HintsView stored, long received) {
+  /** Lets the comparisons with returned peers wait while hints remain. */
+  private void waitForHints(HintsView stored, long received) {
     boolean isReceiving = received != hintsReceived;
     hintsReceived = received;
     scheduler.onHints(
@@ -247,14 +241,16 @@ public final class RunningSessions<S> {
   /**
    * Returns whether the {@link #view} has changed since the last tick.
    *
-   * @param hasHints whether this node stores hints or range repairs; their keys may be missing in
-   *     the new replicas of a raised bucket
+   * @param stored the hints and range repairs that this node stores for others; their keys may be
+   *     missing in the new replicas of a raised bucket
+   * @param received the number of hints that its replicas have received since its start
    */
-  public boolean onTick(boolean hasHints) {
+  public boolean onTick(HintsView stored, long received) {
+    waitForHints(stored, received);
     if (ticksUntilRepeat > 0 && --ticksUntilRepeat == 0)
       scheduler.onReplicas(0, true, now(), dependencies.random());
     hasChanged |= verification.checkAll();
-    if (!raised.isEmpty() && ticksUntilRepeat == 0 && scheduler.onUnfilled() && !hasHints) {
+    if (!raised.isEmpty() && ticksUntilRepeat == 0 && scheduler.onUnfilled() && stored.isEmpty()) {
       raised = RaisedReplicas.NONE;
       hasChanged = true;
     }

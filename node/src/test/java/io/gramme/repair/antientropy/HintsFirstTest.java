@@ -28,8 +28,8 @@ class HintsFirstTest implements RunningSessions.Ports<Long> {
 
   private static final NodeId BOB = new NodeId("bob");
   private static final NodeId CAT = new NodeId("cat");
-  private static final HintsView NO_HINTS = hints(Map.of());
-  private static final HintsView HINTS_FOR_BOB =
+  static final HintsView NO_HINTS = hints(Map.of());
+  static final HintsView HINTS_FOR_BOB =
       hints(Map.of(BOB, new Target(5, 500, 0, 0, 0, 0, true, "", 0)));
 
   private final Deque<Long> running = new ArrayDeque<>();
@@ -98,8 +98,7 @@ class HintsFirstTest implements RunningSessions.Ports<Long> {
     for (int second = 0; second < seconds; second++) {
       nowMillis += 1_000;
       received += receivedEachSecond;
-      sessions.onHints(stored, received);
-      sessions.onTick(!stored.isEmpty());
+      sessions.onTick(stored, received);
       while (!running.isEmpty())
         sessions.onEnded(running.remove(), SessionSchedulerTest.outcome(Ending.COMPLETE, 3));
     }

@@ -59,7 +59,7 @@ class RunningSessionsTest implements RunningSessions.Ports<Long> {
   @Test
   void comparesAgainAfterLateWrites() {
     for (int i = 1; i < RunningSessions.TICKS_OF_LATE_WRITES; i++) tick(false);
-    sessions.onTick(false);
+    sessions.onTick(HintsFirstTest.NO_HINTS, 0);
     assertThat(running).isNotEmpty();
     assertThat(sessions.raised()).isEqualTo(RAISED);
     completeSessions();
@@ -68,7 +68,7 @@ class RunningSessionsTest implements RunningSessions.Ports<Long> {
   }
 
   private void tick(boolean hasHints) {
-    sessions.onTick(hasHints);
+    sessions.onTick(hasHints ? HintsFirstTest.HINTS_FOR_BOB : HintsFirstTest.NO_HINTS, 0);
     completeSessions();
   }
 
