@@ -222,7 +222,8 @@ public final class RestoreCommand {
     console.line(
         "Restore all members from one run of backup --all. Keys that only this node stores, as with"
             + " n_val 1, return to this time, with those that were deleted since, even if the"
-            + " backups of the others are newer.");
+            + " backups of the others are newer. If the ring has reaped deletes in between, the node"
+            + " sets these keys aside instead, and status --cluster says so.");
     console.line(
         "The node no longer joins its original ring. Start all restored members: until then,"
             + " another restore of the same ring can join them.");

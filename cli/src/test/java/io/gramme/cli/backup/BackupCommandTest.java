@@ -127,6 +127,7 @@ class BackupCommandTest {
     assertThat(err.toString()).contains("gramme.tombstones.grace", "empty data directory instead");
     assertThat(scratch.resolve("restored")).doesNotExist();
     assertThat(run("restore", "--whole-cluster", "--from", folder, "--data", data)).isZero();
+    assertThat(out.toString()).contains("from one run of backup --all", "sets these keys aside");
     assertThat(run("restore", "--force", "--from", folder, "--data", data + "2")).isZero();
     assertThat(new PartialMark(Path.of(data)).isSet()).as("no member knows more").isFalse();
     assertThat(new PartialMark(Path.of(data + "2")).isSet()).as("members know more").isTrue();
