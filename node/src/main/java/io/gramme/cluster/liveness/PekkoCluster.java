@@ -159,7 +159,22 @@ final class PekkoCluster {
    * pekko.cluster.gossip-interval}).
    */
   void spreadChange() {
-    if (cluster.state().getSeenBy().containsAll(presentAddresses())) return;
+    if (cluster.state().getSeenBy().containsAll(presentAddresses()) || isOnlySilence()) return;
     cluster.clusterCore().tell(InternalClusterAction.GossipTick$.MODULE$, ActorRef.noSender());
+  }
+
+  /**
+   * Whether a member is silent, no member joins or leaves, and this node monitors all others. Each
+   * member then notices the silence itself, so gossip would only add work at a bad moment.
+   */
+  private boolean isOnlySilence() {
+    boolean isSilent = false;
+    for (Member member : cluster.state().getMembers()) {
+      if (member.status() != MemberStatus.up()) return false;
+      if (member.address().equals(cluster.selfAddress())) continue;
+      if (!monitors(member.address())) return false;
+      isSilent |= !cluster.failureDetector().isAvailable(member.address());
+    }
+    return isSilent;
   }
 }
