@@ -92,6 +92,48 @@ class RedisComparisonTest {
     assertThat(differences).as("-Dgramme.redis.seed=" + SEED).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "-0",
+        "-0.0",
+        "0e-400",
+        "1e-400",
+        "1e-310",
+        "1e400",
+        "-1e400",
+        "0x1p3",
+        "0x.8",
+        "0x0p9",
+        "0x1p",
+        "0x1p-2000",
+        " 1",
+        "1 ",
+        " inf",
+        " ",
+        "",
+        "(",
+        "( 1",
+        "1d"
+      })
+  void readsUnusualScoresAndBoundsAsRedisDoes(String number) {
+    compare(
+        List.of(
+            List.of("zadd", "k1", "0", "zero", "1", "one", "8", "eight", "inf", "last"),
+            List.of("zcount", "k1", number, "+inf"),
+            List.of("zadd", "k1", number, "new"),
+            List.of("zrange", "k1", "0", "-1", "withscores")));
+    assertThat(differences).isEmpty();
+  }
+
+  @Test
+  void appendsToListOfScriptAsRedisDoes() {
+    String script =
+        "local t = {} for i, v in ipairs(ARGV) do table.insert(t, v) end return {t, table.insert(t, #t)}";
+    compare(List.of(List.of("eval", script, "1", "k1", "a", "b")));
+    assertThat(differences).isEmpty();
+  }
+
   @Test
   void readsLinesOfTextAsRedisDoes() {
     String lines = "set k \"a \\x41\\n\\\"\"\r\n get  k \necho 'it\\'s'\r\necho \"\"\r\nQUIT\r\n";
@@ -162,6 +204,7 @@ class RedisComparisonTest {
           EVAL return(1)or(unknown) 1 k                | -ERR Error compiling script     | :1
           EVAL return(tonumber('inf')) 1 k             | nil                             | :
           EVAL return(tonumber('z',36)) 1 k            | -ERR user_script:1: Gramme      | :35
+          EVAL return(table.insert({},1,2))or(1) 1 k   | -ERR user_script:1: Gramme      | :1
           EVAL return(#tostring({})>5) 1 k             | nil                             | :1
           EVAL return{double=1} 1 k                    | *[]                             | 1
           EVAL return{ok='a\\0b'} 1 k                 | +a                              | +a

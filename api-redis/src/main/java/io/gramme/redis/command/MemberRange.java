@@ -27,11 +27,9 @@ interface MemberRange {
     return all -> all.stream().filter(it -> isWithin.test(it.score())).toList();
   }
 
-  /** As in Redis, a bound without digits is 0. */
   private static DoublePredicate bound(String text, int sign) throws CommandException {
     boolean isOpen = text.startsWith("(");
-    String number = text.substring(isOpen ? 1 : 0);
-    double bound = number.isEmpty() ? 0 : ScoredMember.parse(number, "min or max is not a float");
+    double bound = ScoredMember.parseBound(text.substring(isOpen ? 1 : 0));
     return score -> sign * score > sign * bound || !isOpen && score == bound;
   }
 }

@@ -20,18 +20,19 @@ public final class Numerals {
   private static final Pattern NUMERAL =
       Pattern.compile(
           "\\s*+(?:([+-]?+(?:\\d++\\.?+\\d*+|\\.\\d++)(?:[eE][+-]?+\\d++)?+)"
-              + "|([+-]?+0[xX]\\p{XDigit}++))\\s*+");
+              + "|([+-]?+0[xX](?:\\p{XDigit}++\\.?+\\p{XDigit}*+|\\.\\p{XDigit}++))([pP][+-]?+\\d++)?+)\\s*+");
 
   private static final int LEAST_PLAIN_EXPONENT = -4;
 
   private Numerals() {}
 
-  /** Reads a decimal number or a hexadecimal integer; empty for all other texts. */
+  /** Reads a decimal or hexadecimal number; empty for all other texts. */
   public static OptionalDouble parse(String text) {
     Matcher found = NUMERAL.matcher(text);
     if (!found.matches()) return OptionalDouble.empty();
-    return OptionalDouble.of(
-        Double.parseDouble(found.start(1) >= 0 ? found.group(1) : found.group(2) + "p0"));
+    if (found.start(1) >= 0) return OptionalDouble.of(Double.parseDouble(found.group(1)));
+    String exponent = found.start(3) >= 0 ? found.group(3) : "p0";
+    return OptionalDouble.of(Double.parseDouble(found.group(2) + exponent));
   }
 
   public static String format(double number, int digits) {

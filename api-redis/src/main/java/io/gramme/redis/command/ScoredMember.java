@@ -14,6 +14,7 @@ record ScoredMember(Blob name, double score) {
   private static final int MAX_SCORE_BYTES = 400;
 
   private static final Pattern INFINITY = Pattern.compile("(?i)[+-]?inf(inity)?");
+  private static final Pattern ZERO = Pattern.compile("(?i)[+-]?([0.]+(e.*)?|0x[0.]+(p.*)?)");
 
   /** All members of a key, in ascending order. */
   static List<ScoredMember> allOf(KeyState key) throws CommandException {
@@ -25,14 +26,29 @@ record ScoredMember(Blob name, double score) {
     return all;
   }
 
-  /** The score in an argument, or an error with this sentence. */
-  static double parse(String text, String problem) throws CommandException {
+  /** The score of a member. It must neither overflow nor underflow, and -0 becomes 0. */
+  static double parseScore(String text) throws CommandException {
+    double score = text.equals(text.stripLeading()) ? parse(text) : Double.NaN;
+    boolean isInRange =
+        Double.isInfinite(score)
+            ? INFINITY.matcher(text).matches()
+            : score != 0 || ZERO.matcher(text).matches();
+    if (Double.isNaN(score) || !isInRange) throw CommandException.of("value is not a valid float");
+    return score + 0.0;
+  }
+
+  /** The end of a range. Unlike a score, it may be empty, begin with spaces, or have any size. */
+  static double parseBound(String text) throws CommandException {
+    double bound = text.isEmpty() ? 0 : parse(text.stripLeading());
+    if (Double.isNaN(bound)) throw CommandException.of("min or max is not a float");
+    return bound;
+  }
+
+  private static double parse(String text) {
     if (INFINITY.matcher(text).matches())
       return text.startsWith("-") ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY;
-    boolean isPlain = text.length() <= MAX_SCORE_BYTES && text.equals(text.strip());
-    double score = isPlain ? Numerals.parse(text).orElse(Double.NaN) : Double.NaN;
-    if (!Double.isFinite(score)) throw CommandException.of(problem);
-    return score;
+    boolean isPlain = text.length() <= MAX_SCORE_BYTES && text.equals(text.stripTrailing());
+    return isPlain ? Numerals.parse(text).orElse(Double.NaN) : Double.NaN;
   }
 
   static Blob encode(double score) {
@@ -43,7 +59,8 @@ record ScoredMember(Blob name, double score) {
     return ByteBuffer.wrap(bytes.bytes()).getDouble();
   }
 
+  /** Version 0.5.0 has stored -0. */
   static Reply reply(double score) {
-    return new Reply.Real(Blob.utf8(Numerals.format(score, Numerals.COMMAND_DIGITS)));
+    return new Reply.Real(Blob.utf8(Numerals.format(score + 0.0, Numerals.COMMAND_DIGITS)));
   }
 }

@@ -39,9 +39,7 @@ final class SortedSetCommands {
     List<ScoredMember> members = new ArrayList<>();
     for (int i = first; i < command.size(); i += 2)
       members.add(
-          new ScoredMember(
-              command.word(i + 1),
-              ScoredMember.parse(command.word(i).text(), "value is not a valid float")));
+          new ScoredMember(command.word(i + 1), ScoredMember.parseScore(command.word(i).text())));
     return add(members, options, key);
   }
 

@@ -32,6 +32,7 @@ final class Library {
               single(
                   (frame, all) ->
                       new Real(frame.table(first(frame, all)).highestIndex(frame.budget())))),
+          entry("table.insert", Library::insert),
           entry("tonumber", single(Library::toNumber)),
           entry("tostring", single(Library::toText)),
           entry("type", single((frame, all) -> new Text(first(frame, all).type()))),
@@ -88,6 +89,17 @@ final class Library {
 
   private static Value statusReply(Frame frame, List<Value> arguments) {
     return Table.of(Conversion.STATUS_FIELD, frame.text(first(frame, arguments)));
+  }
+
+  private static List<Value> insert(Frame frame, List<Value> arguments) {
+    Table table = frame.table(first(frame, arguments));
+    if (arguments.size() != 2)
+      throw frame
+          .budget()
+          .failure("Gramme supports 'table.insert' only with a list and a value")
+          .asRefusal();
+    frame.store(table, new Real(table.length() + 1), arguments.get(1));
+    return List.of();
   }
 
   private static Value toNumber(Frame frame, List<Value> arguments) {

@@ -57,6 +57,7 @@ class ScriptTest {
           local n = 0 local function up(by) n = n + by end up(2) up(3) return n .. '' | 5
           local t = {x = 'a'} t[2] = 'c' t[1] = 'b' return t.x .. t[#t]            | ac
           return math.max(unpack({1, 9, 3})) .. math.floor(-1.5) .. math.ceil(1.2) | 9-22
+          local t = {'a'} table.insert(t, 'b') table.insert(t, nil) return t[2] .. #t | b2
           return tostring(tonumber('1x')) .. math.min(2, '1')                      | nil1
           return '\\65\\'' .. [==[]]]==] --[[ a ]] .. "b" -- c                     | A']]b
           return redis.pcall('echo', 'a').err or 'none'                            | none
