@@ -16,8 +16,21 @@ groups:
           description: '{{ $labels.instance }} does not respond. The other replicas serve its keys as far as the quorums of their buckets allow, and other nodes store its writes as hints. Start the node: scripts/gramme start'
           runbook_url: docs/operate/monitor.md#grammenodedown
 
+      # A node that leaves service discovery has no series "up". In a rolling restart, some member is nearly always missing.
+      - alert: GrammeMemberUnreachable
+        expr: |
+          max by (job) (gramme_ring_members - 1 - gramme_peers_reachable) > 0
+            unless min by (job) (gramme_uptime_seconds) < 120
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'A member of a Gramme ring is unreachable.'
+          description: 'A node does not reach {{ $value }} of the other members. The other replicas serve their keys as far as the quorums of their buckets allow. Show the members and the repair: scripts/gramme status --cluster'
+          runbook_url: docs/operate/monitor.md#grammememberunreachable
+
       - alert: GrammeClusterDown
-        expr: max by (job) (up{job="gramme"}) == 0
+        expr: max by (job) (up{job="gramme"}) == 0 or absent(up{job="gramme"})
         for: 1m
         labels:
           severity: critical

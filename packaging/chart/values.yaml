@@ -65,6 +65,19 @@ jobs:
   user: ""
   userSecret: ""
 
+# Resources for the Prometheus Operator, which must be installed.
+monitoring:
+  # A PodMonitor that scrapes the nodes, over https if jobs.https is set.
+  podMonitor: false
+  # A PrometheusRule with the alerts of conf/monitoring.
+  rules: false
+  # Labels of both, by which your Prometheus selects them.
+  labels: {}
+  # Give each ring of one Prometheus another job, or a healthy ring hides the loss of another.
+  job: gramme
+  # An existing Secret whose keys "user" and "secret" name a user with the permission observe.
+  userSecret: ""
+
 # Set all three to null if the platform chooses them.
 ids:
   runAsUser: 999

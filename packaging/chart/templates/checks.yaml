@@ -17,6 +17,9 @@
 {{- fail "A login needs all of jobs.user, jobs.userSecret and jobs.https." }}
 {{- end }}
 {{- end }}
+{{- if and (.Values.monitoring).userSecret (not .Values.jobs.https) }}
+{{- fail "monitoring.userSecret needs jobs.https." }}
+{{- end }}
 {{- /* --reuse-values takes the size of the last successful release, although a later one that has timed out still grows the ring. */}}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name }}
 {{- $revision := int (dig "metadata" "annotations" "gramme/revision" (sub $.Release.Revision 1) .) }}

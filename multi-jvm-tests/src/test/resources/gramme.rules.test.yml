@@ -28,6 +28,59 @@ tests:
               description: 'No node responds, and all requests fail. Start the nodes: scripts/gramme start'
               runbook_url: docs/operate/monitor.md#grammeclusterdown
 
+  - name: a member leaves service discovery, and then the whole ring
+    interval: 1m
+    input_series:
+      - {series: 'up{job="gramme",instance="n1"}', values: '1x10 stale'}
+      - {series: 'up{job="gramme",instance="n2"}', values: '1x2 stale'}
+      - {series: 'gramme_ring_members{job="gramme",instance="n1"}', values: '2x10 stale'}
+      - {series: 'gramme_peers_reachable{job="gramme",instance="n1"}', values: '1x2 0x7 stale'}
+      - {series: 'gramme_uptime_seconds{job="gramme",instance="n1"}', values: '9000+60x10 stale'}
+    alert_rule_test:
+      - {eval_time: 7m, alertname: GrammeMemberUnreachable, exp_alerts: []}
+      - eval_time: 8m
+        alertname: GrammeMemberUnreachable
+        exp_alerts:
+          - exp_labels: {severity: warning, job: gramme}
+            exp_annotations:
+              summary: 'A member of a Gramme ring is unreachable.'
+              description: 'A node does not reach 1 of the other members. The other replicas serve their keys as far as the quorums of their buckets allow. Show the members and the repair: scripts/gramme status --cluster'
+              runbook_url: docs/operate/monitor.md#grammememberunreachable
+      - {eval_time: 10m, alertname: GrammeClusterDown, exp_alerts: []}
+      - eval_time: 12m
+        alertname: GrammeClusterDown
+        exp_alerts:
+          - exp_labels: {severity: critical, job: gramme}
+            exp_annotations:
+              summary: 'No Gramme node responds.'
+              description: 'No node responds, and all requests fail. Start the nodes: scripts/gramme start'
+              runbook_url: docs/operate/monitor.md#grammeclusterdown
+
+  - name: a rolling restart in which each scrape misses another member
+    interval: 1m
+    input_series:
+      - {series: 'gramme_ring_members{job="gramme",instance="n1"}', values: '4x9'}
+      - {series: 'gramme_peers_reachable{job="gramme",instance="n1"}', values: '2x8 3'}
+      - {series: 'gramme_uptime_seconds{job="gramme",instance="n1"}', values: '9000+60x9'}
+      - {series: 'gramme_uptime_seconds{job="gramme",instance="n2"}', values: 'stale _ _ 5+60x6'}
+      - {series: 'gramme_uptime_seconds{job="gramme",instance="n3"}', values: '9000+60x2 stale _ _ 5+60x3'}
+      - {series: 'gramme_uptime_seconds{job="gramme",instance="n4"}', values: '9000+60x5 stale _ _ 5'}
+    alert_rule_test:
+      - {eval_time: 6m, alertname: GrammeMemberUnreachable, exp_alerts: []}
+      - {eval_time: 8m, alertname: GrammeMemberUnreachable, exp_alerts: []}
+
+  - name: a node waits without a ring, joins, and leaves again
+    interval: 1m
+    input_series:
+      - {series: 'gramme_ring_members{job="gramme",instance="n1"}', values: '3x9 4x9 3x9'}
+      - {series: 'gramme_peers_reachable{job="gramme",instance="n1"}', values: '2x9 3x9 2x9'}
+      - {series: 'gramme_ring_members{job="gramme",instance="n4"}', values: '0x9 4x9 3x9'}
+      - {series: 'gramme_peers_reachable{job="gramme",instance="n4"}', values: '0x10 3x18'}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: GrammeMemberUnreachable, exp_alerts: []}
+      - {eval_time: 19m, alertname: GrammeMemberUnreachable, exp_alerts: []}
+      - {eval_time: 29m, alertname: GrammeMemberUnreachable, exp_alerts: []}
+
   - name: healthy nodes and a node without a ring raise no alert
     interval: 1m
     input_series:

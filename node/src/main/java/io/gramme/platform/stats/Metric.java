@@ -137,7 +137,7 @@ public enum Metric {
   READY(Kind.GAUGE, "1 while the node is ready, else 0."),
   RING_EPOCH(Kind.GAUGE, "Epoch of the current ring, 0 without a ring."),
   RING_MEMBERS(Kind.GAUGE, "Members of the current ring."),
-  PEERS_REACHABLE(Kind.GAUGE, "Reachable peers."),
+  PEERS_REACHABLE(Kind.GAUGE, "Other members of the current ring that this node reaches."),
   PARTITIONS_WITHOUT_QUORUM(
       Kind.GAUGE, "Partitions of which this node reaches at most half of the primaries."),
   PARTITIONS_FAILING(

@@ -201,6 +201,12 @@ public final class NodeMetrics implements MetricSource {
     NodeId self = records.nodeId();
     long epoch = view.ring().map(ring -> ring.version().epoch()).orElse(0L);
     int members = view.ring().map(ring -> ring.version().members().size()).orElse(0);
+    // A node that leaves or waits to join must not hide a missing member.
+    long reachable =
+        view.ring().stream()
+            .flatMap(ring -> ring.version().members().stream())
+            .filter(member -> view.peers().reachable().contains(member.id()))
+            .count();
     int owned = view.ring().map(ring -> ring.partitionsOf(self).size()).orElse(0);
     int withoutQuorum = QuorumReach.of(view, self).map(QuorumReach::partitionsWithout).orElse(0);
     long ignored = view.clock().ignoredReadings();
@@ -208,7 +214,7 @@ public final class NodeMetrics implements MetricSource {
         MetricSample.of(Metric.RING_EPOCH, epoch),
         MetricSample.of(Metric.RING_MEMBERS, members),
         MetricSample.of(Metric.PARTITIONS_OWNED, owned),
-        MetricSample.of(Metric.PEERS_REACHABLE, view.peers().reachable().size()),
+        MetricSample.of(Metric.PEERS_REACHABLE, reachable),
         MetricSample.of(Metric.PARTITIONS_WITHOUT_QUORUM, withoutQuorum),
         MetricSample.of(Metric.CLOCK_READINGS_IGNORED, ignored));
   }
