@@ -54,6 +54,10 @@ public final class MemoryStore implements KeyValue {
   private final Set<Key> hiddenFromQuorum = ConcurrentHashMap.newKeySet();
   private final HybridClock clock = new HybridClock(this::wallMillis, 1000);
   private volatile long ahead;
+
+  /** The options of the last {@link #put}. */
+  volatile WriteOptions lastOptions;
+
   private final Random actors = new Random(42);
 
   MemoryStore(Buckets buckets) {
@@ -139,6 +143,7 @@ public final class MemoryStore implements KeyValue {
   @Override
   public CompletionStage<WriteOutcome> put(
       Key key, Context seen, Value value, WriteOptions options) {
+    lastOptions = options;
     Lifetime lifetime = options.lifetime().or(buckets.of(key.bucket()).orElseThrow().lifetime());
     return CompletableFuture.completedFuture(write(key, seen, value.expiring(lifetime.expiry())));
   }

@@ -50,6 +50,15 @@ class WriteHeaderTest {
   }
 
   @Test
+  void tellsTheStoreHowLongAWriteHasWaitedInItsBatch() {
+    SERVER.send(
+        "POST /buckets/once/batch HTTP/1.1\nX-Gramme-Write: 1 a first\n\n{\"write\":[{\"key\":\"k\",\"value\":1}]}");
+    assertThat(SERVER.store.lastOptions.queued()).isPositive();
+    put("single", "1 a first");
+    assertThat(SERVER.store.lastOptions.queued()).isZero();
+  }
+
+  @Test
   void keepsValueThatWasWrittenAfterDeleteBegan() {
     String begun = (System.currentTimeMillis() - 5_000) + "000";
     String key = "/types/siblings" + KEYS + "later HTTP/1.1";

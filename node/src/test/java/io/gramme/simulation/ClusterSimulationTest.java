@@ -173,8 +173,8 @@ class ClusterSimulationTest {
       value = {
         "1 | shows request .* twice",
         "22 | shows request .*, which a later one has seen and replaced",
-        "110 | wins over request .*, which has seen it",
-        "280 | shows .[xyz]. .*, which a later request removed or replaced"
+        "128 | wins over request .*, which has seen it",
+        "430 | shows .[xyz]. .*, which a later request removed or replaced"
       })
   void detectsEachEffectOfUnrelatedCopies(long firstSeed, String violation) {
     assertDetected(

@@ -26,6 +26,7 @@ import io.gramme.service.backup.RecordBatch;
 import io.gramme.service.bulk.BulkReads;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -84,7 +85,14 @@ public record KeyValue(NodeProcess process) {
           outcome -> process.world.observers.onAnswered(process, plan, outcome);
       process.requests.running.onWrite(
           new Coordinators.Write(
-              plan, seen.fastest(), options.timeout(), once(key, observed.andThen(callback))));
+              plan,
+              seen.fastest(),
+              Set.of(),
+              options.timeout(),
+              options.queued(),
+              options.trace(),
+              once(key, observed.andThen(callback)),
+              System.nanoTime()));
     }
   }
 

@@ -37,6 +37,7 @@ final class Batch {
 
   private record Result(Body json, long bytes) implements KeyWindow.Result {}
 
+  private final long arrivalNanos = System.nanoTime();
   private final BatchResource node;
   private final Request request;
   private final BucketPath path;
@@ -68,7 +69,7 @@ final class Batch {
 
   private Optional<String> mistakeIn(BatchWrite write) {
     return new ObjectResource(node.store(), node.limits())
-        .mistakeIn(write.in(request, path, reading.timeout()), path, write.key())
+        .mistakeIn(write.in(request, path, reading.timeout(), Duration.ZERO), path, write.key())
         .map(CharMatcher.is('.')::trimTrailingFrom);
   }
 
@@ -119,10 +120,11 @@ final class Batch {
   private CompletionStage<Result> write(int place, Duration timeout) {
     BatchWrite write = body.write(place);
     Blob name = write.key();
+    Duration queued = Duration.ofNanos(System.nanoTime() - arrivalNanos);
     DeferredResponse deferred =
         refusalOf(write)
             .map(DeferredResponse::now)
-            .orElseGet(() -> single.apply(write.in(request, path, timeout)));
+            .orElseGet(() -> single.apply(write.in(request, path, timeout, queued)));
     CompletionStage<Response> response =
         deferred instanceof DeferredResponse.Later<?> later
             ? later.response()

@@ -29,7 +29,7 @@ record BatchWrite(Blob key, List<Header> headers, Optional<Blob> value, boolean 
   }
 
   /** The single request, with the parameters and the identity of its batch. */
-  Request in(Request batch, BucketPath path, Duration timeout) {
+  Request in(Request batch, BucketPath path, Duration timeout, Duration queued) {
     List<Query.Parameter> parameters = new ArrayList<>(batch.query().parameters());
     parameters.add(0, new Query.Parameter("timeout", Blob.utf8(Long.toString(timeout.toMillis()))));
     Route route = new Route.OfKey(path, new Segment(key), Route.OfKey.Content.VALUE);
@@ -41,6 +41,7 @@ record BatchWrite(Blob key, List<Header> headers, Optional<Blob> value, boolean 
         all,
         value.orElse(Blob.EMPTY),
         Client.ALWAYS_CONNECTED,
-        WriteReader.HEADERS.inverse());
+        WriteReader.HEADERS.inverse(),
+        queued);
   }
 }

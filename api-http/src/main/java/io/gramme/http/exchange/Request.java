@@ -1,6 +1,7 @@
 package io.gramme.http.exchange;
 
 import io.gramme.core.model.Blob;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param body the body; empty if there is none
  * @param client the client that waits for the response
  * @param fieldNames for a write of a batch, the field that stands for each header
+ * @param queued for a write of a batch, the time since the batch has arrived
  */
 public record Request(
     String method,
@@ -23,7 +25,8 @@ public record Request(
     List<Header> headers,
     Blob body,
     Client client,
-    Map<String, String> fieldNames) {
+    Map<String, String> fieldNames,
+    Duration queued) {
 
   public Request {
     headers = List.copyOf(headers);
@@ -37,7 +40,7 @@ public record Request(
   /** A request that is no part of a batch. */
   public Request(
       String method, RequestTarget target, List<Header> headers, Blob body, Client client) {
-    this(method, target, headers, body, client, Map.of());
+    this(method, target, headers, body, client, Map.of(), Duration.ZERO);
   }
 
   /** Whether the request stands for one write of a batch. */
@@ -52,12 +55,12 @@ public record Request(
 
   /** This request with another body. */
   public Request with(Blob newBody) {
-    return new Request(method, target, headers, newBody, client, fieldNames);
+    return new Request(method, target, headers, newBody, client, fieldNames, queued);
   }
 
   /** This request with another body and client. */
   public Request with(Blob newBody, Client newClient) {
-    return new Request(method, target, headers, newBody, newClient, fieldNames);
+    return new Request(method, target, headers, newBody, newClient, fieldNames, queued);
   }
 
   /** The first header with this name. */

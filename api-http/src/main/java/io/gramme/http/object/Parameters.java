@@ -102,6 +102,7 @@ public final class Parameters {
         timeout(),
         Lifetime.DEFAULT,
         identity(),
+        request.queued(),
         trace);
   }
 
@@ -122,7 +123,16 @@ public final class Parameters {
   WriteOptions writingByVote() {
     Quorum any = Quorum.DEFAULT;
     return new WriteOptions(
-        any, any, any, any, SyncOnWrite.DEFAULT, timeout(), Lifetime.DEFAULT, identity(), trace);
+        any,
+        any,
+        any,
+        any,
+        SyncOnWrite.DEFAULT,
+        timeout(),
+        Lifetime.DEFAULT,
+        identity(),
+        request.queued(),
+        trace);
   }
 
   private WriteIdentity identity() {
@@ -151,6 +161,7 @@ public final class Parameters {
         options.timeout(),
         options.lifetime(),
         options.identity(),
+        options.queued(),
         options.trace());
   }
 

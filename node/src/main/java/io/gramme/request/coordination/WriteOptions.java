@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param lifetime time until the value expires; no effect on a delete
  * @param identity time and name that the client has fixed; {@link WriteIdentity#NONE} lets this
  *     node fix them
+ * @param queued the time that the write has waited at this node for earlier keys of its batch
  * @param trace receives the events of the write; {@link Trace#NONE} for no explanation
  */
 public record WriteOptions(
@@ -30,6 +31,7 @@ public record WriteOptions(
     Duration timeout,
     Lifetime lifetime,
     WriteIdentity identity,
+    Duration queued,
     Trace trace) {
 
   /** The replicas that sync to disk before they acknowledge. */
@@ -72,22 +74,26 @@ public record WriteOptions(
         timeout,
         Lifetime.DEFAULT,
         WriteIdentity.NONE,
+        Duration.ZERO,
         Trace.NONE);
   }
 
   /** The options with another timeout. */
   public WriteOptions within(Duration other) {
-    return new WriteOptions(w, pw, dw, nodeConfirms, syncOnWrite, other, lifetime, identity, trace);
+    return new WriteOptions(
+        w, pw, dw, nodeConfirms, syncOnWrite, other, lifetime, identity, queued, trace);
   }
 
   /** The options with another lifetime. */
   public WriteOptions lasting(Lifetime other) {
-    return new WriteOptions(w, pw, dw, nodeConfirms, syncOnWrite, timeout, other, identity, trace);
+    return new WriteOptions(
+        w, pw, dw, nodeConfirms, syncOnWrite, timeout, other, identity, queued, trace);
   }
 
   /** The options with another identity. */
   public WriteOptions with(WriteIdentity other) {
-    return new WriteOptions(w, pw, dw, nodeConfirms, syncOnWrite, timeout, lifetime, other, trace);
+    return new WriteOptions(
+        w, pw, dw, nodeConfirms, syncOnWrite, timeout, lifetime, other, queued, trace);
   }
 
   /** Options that leave everything to the bucket. */

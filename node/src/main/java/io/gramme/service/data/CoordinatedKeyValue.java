@@ -330,6 +330,7 @@ public final class CoordinatedKeyValue implements KeyValue {
                         seen.fastest(),
                         near,
                         options.timeout(),
+                        options.queued(),
                         options.trace(),
                         replyTo,
                         startNanos)))

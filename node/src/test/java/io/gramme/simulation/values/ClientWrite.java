@@ -7,6 +7,7 @@ import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.simulation.KeyValue;
 import io.gramme.simulation.Machine;
 import io.gramme.simulation.NodeProcess;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -80,16 +81,30 @@ final class ClientWrite {
   }
 
   private void send(Machine machine) {
-    boolean isRequired = cluster.availability.mustAccept(item, machine);
+    Duration queued = timeInBatch();
+    boolean isRequired = queued.isZero() && cluster.availability.mustAccept(item, machine);
     Attempt attempt =
         new Attempt(machine, machine.ring(), content, identity, cluster.world.now(), isRequired);
     awaited = Optional.of(attempt);
     client.note(item, "writes at", machine.id, identity.isNone() ? "" : identity);
     cluster.world.timeline.after(Client.SILENCE_MILLIS, () -> onSilence(attempt));
-    machine.deliver(process -> process.step(() -> receive(process, attempt)));
+    Runnable delivery =
+        () -> machine.deliver(process -> process.step(() -> receive(process, attempt, queued)));
+    if (queued.isZero()) delivery.run();
+    else cluster.world.timeline.after(queued.toMillis(), delivery);
   }
 
-  private void receive(NodeProcess process, Attempt attempt) {
+  /**
+   * Some first attempts wait for earlier keys of a batch, also until their client has repeated
+   * them.
+   */
+  private Duration timeInBatch() {
+    boolean isInBatch =
+        !identity.isNone() && identity.isCorrectable() && identity.nonce() % 16 == 0;
+    return Duration.ofMillis(isInBatch ? identity.nonce() % (2 * Client.SILENCE_MILLIS) : 0);
+  }
+
+  private void receive(NodeProcess process, Attempt attempt, Duration queued) {
     Machine machine = process.machine;
     Content sent = attempt.content();
     if (clock.isEmpty()) record(sent, process, process.node.clock().time().earliestMillis());
@@ -98,7 +113,7 @@ final class ClientWrite {
             item.key(),
             known.context(),
             sent.payload(),
-            cluster.writing(item, machine, attempt.identity()),
+            cluster.writing(item, machine, attempt.identity(), queued),
             outcome -> {
               if (clock.isEmpty()) answered(sent, process);
               if (stopAwaiting(attempt)) onOutcome(attempt, outcome.asOf(machine.wallMillis()));

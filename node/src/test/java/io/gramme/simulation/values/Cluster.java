@@ -12,6 +12,7 @@ import io.gramme.request.coordination.WriteOptions;
 import io.gramme.simulation.Machine;
 import io.gramme.simulation.PlantedFault;
 import io.gramme.simulation.World;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -124,7 +125,7 @@ final class Cluster {
         Quorum.of(read), Quorum.DEFAULT, Quorum.DEFAULT, Flag.FALSE, Flag.TRUE, Client.TIMEOUT);
   }
 
-  WriteOptions writing(Item item, Machine at, WriteIdentity identity) {
+  WriteOptions writing(Item item, Machine at, WriteIdentity identity, Duration queued) {
     int replicas = at.catalog().replicasOf(item.key().bucket());
     return new WriteOptions(
         Quorum.of(Math.min(replicas, item.settings().write())),
@@ -135,6 +136,7 @@ final class Cluster {
         Client.TIMEOUT,
         item.lifetime(),
         identity,
+        queued,
         io.gramme.request.coordination.Trace.NONE);
   }
 

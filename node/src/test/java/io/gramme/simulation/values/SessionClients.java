@@ -141,6 +141,7 @@ public final class SessionClients implements Clients {
             TIMEOUT,
             login.lifetime(),
             login.identity(),
+            usual.queued(),
             usual.trace());
     store.put(
         session.key,

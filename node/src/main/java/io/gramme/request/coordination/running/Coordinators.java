@@ -93,6 +93,7 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
    *
    * @param fastest name of the node that answered the client's last read first; may be empty
    * @param sameZone primaries in this node's zone; empty without zones
+   * @param queued the time that the write has waited for earlier keys of its batch
    * @param trace receives the events of the request; {@link Trace#NONE} if the client requests no
    *     explanation
    * @param callback receives the outcome once, in the thread of an actor: it must not block
@@ -103,6 +104,7 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
       String fastest,
       Set<NodeId> sameZone,
       Duration timeout,
+      Duration queued,
       Trace trace,
       Consumer<WriteOutcome> callback,
       long startNanos)
@@ -115,7 +117,8 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
     /** A write without zones and without an explanation. */
     public Write(
         WritePlan plan, String fastest, Duration timeout, Consumer<WriteOutcome> callback) {
-      this(plan, fastest, Set.of(), timeout, Trace.NONE, callback, System.nanoTime());
+      this(
+          plan, fastest, Set.of(), timeout, Duration.ZERO, Trace.NONE, callback, System.nanoTime());
     }
   }
 

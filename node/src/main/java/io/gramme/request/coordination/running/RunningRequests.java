@@ -138,7 +138,7 @@ public final class RunningRequests<A> {
     Optional<Refusal> wrongTime =
         clockGuard.rejects(write.plan().payload())
             ? Optional.of(ClockGuard.DISPUTED)
-            : clocks.identities().refusal(write.plan());
+            : clocks.identities().refusal(write.plan(), write.queued());
     if (wrongTime.isPresent()) {
       write.callback().accept(new WriteOutcome.Refused(wrongTime.get()));
       return;

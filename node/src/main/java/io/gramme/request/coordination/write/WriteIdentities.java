@@ -12,6 +12,7 @@ import io.gramme.core.model.Payload;
 import io.gramme.core.model.Value;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WritePlan;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -34,16 +35,21 @@ public record WriteIdentities(
    *
    * <p>The version is later than all that the client has read. A client that has read a later time
    * must use it too, or its next write would be earlier than this one.
+   *
+   * @param queued the time since the arrival of its batch. It says nothing about the client's
+   *     clock. Like a wait at a replica, it cannot let the write undo a later one, because the
+   *     write keeps its time
    */
-  public Optional<Refusal> refusal(WritePlan plan) {
+  public Optional<Refusal> refusal(WritePlan plan, Duration queued) {
     WriteIdentity identity = plan.identity();
     if (identity.isNone()) return Optional.empty();
     HybridTime read = plan.seen().latestTime();
     long ageMillis = wallMillis.getAsLong() - identity.time().millis();
     boolean isWrong =
-        identity.isCorrectable()
-            ? Math.abs(ageMillis) > toleranceMillis || identity.time().compareTo(read) <= 0
-            : ageMillis > RequestMarks.SINGLE_MILLIS;
+        ageMillis > RequestMarks.SINGLE_MILLIS
+            || identity.isCorrectable()
+                && (Math.abs(ageMillis - queued.toMillis()) > toleranceMillis
+                    || identity.time().compareTo(read) <= 0);
     if (!isWrong) return Optional.empty();
     // With another time, a repeat would be a second write.
     if (identity.isRepeat()) return Optional.of(new Refusal.OutcomeUnknown());

@@ -26,6 +26,7 @@ import io.gramme.request.coordination.write.WriteEffect.ChangeIdentity;
 import io.gramme.request.coordination.write.WriteEffect.Forward;
 import io.gramme.request.coordination.write.WriteEffect.Reply;
 import io.gramme.request.coordination.write.WriteEffect.StartTimeout;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -139,6 +140,16 @@ class WriteIdentityRoundTest {
   }
 
   @Test
+  void judgesClockOfClientByArrivalOfItsBatch() {
+    assertThat(refusal(sentAt(NOW - 32_000), 30_000)).isEmpty();
+    assertThat(refusal(sentAt(NOW - 32_001), 30_000)).containsInstanceOf(Refusal.WrongTime.class);
+    assertThat(refusal(sentAt(NOW - 27_999), 30_000)).containsInstanceOf(Refusal.WrongTime.class);
+    assertThat(refusal(sentAt(NOW - 60_001), 60_001))
+        .as("older than the marks")
+        .containsInstanceOf(Refusal.WrongTime.class);
+  }
+
+  @Test
   void rejectsRepeatOfClientAfterOneMinute() {
     assertThat(refusal(sentAt(NOW - 60_000).repeated())).isEmpty();
     assertThat(refusal(sentAt(NOW - 60_001).repeated())).contains(new Refusal.OutcomeUnknown());
@@ -147,12 +158,17 @@ class WriteIdentityRoundTest {
   @Test
   void rejectsFirstAttemptOfClientThatHasReadLaterTime() {
     VersionVector ahead = VersionVector.EMPTY.with(new Dot(1, 1), LATER);
-    assertThat(identities.refusal(plan(ahead, MILK).with(sentAt(NOW))))
+    assertThat(identities.refusal(plan(ahead, MILK).with(sentAt(NOW)), Duration.ZERO))
         .contains(new Refusal.WrongTime(LATER.next()));
   }
 
   private Optional<Refusal> refusal(WriteIdentity identity) {
-    return identities.refusal(plan(VersionVector.EMPTY, MILK).with(identity));
+    return refusal(identity, 0);
+  }
+
+  private Optional<Refusal> refusal(WriteIdentity identity, long queuedMillis) {
+    return identities.refusal(
+        plan(VersionVector.EMPTY, MILK).with(identity), Duration.ofMillis(queuedMillis));
   }
 
   private static WriteIdentity sentAt(long millis) {
