@@ -39,10 +39,25 @@ record ResponseWriter(
     Duration timeout,
     ActorSystem<?> system) {
 
+  private static final HttpHeader NO_CACHE =
+      new HeaderLine(new Header("Cache-Control", "no-cache"));
+
   /**
    * The response to a request, or 503 if the budget is used up. The response to HEAD has no body.
    */
   HttpResponse response(Request request, Response response) {
+    return forCaches(request, withinBudget(request, response));
+  }
+
+  /**
+   * Without the header, a cache may guess a lifetime, also for a 404, and then hides later writes
+   * and deletes.
+   */
+  private static HttpResponse forCaches(Request request, HttpResponse response) {
+    return request.isRead() && request.route().isData() ? response.addHeader(NO_CACHE) : response;
+  }
+
+  private HttpResponse withinBudget(Request request, Response response) {
     int size = response.body().size();
     if (request.method().equals("HEAD")) return head(response.adaptedTo(request));
     if (size <= ByteBudget.LARGE_BYTES) return small(response.adaptedTo(request));
@@ -118,11 +133,13 @@ record ResponseWriter(
     headers.add(new HeaderLine(new Header("Content-Type", chunked.contentType())));
     for (Header header : chunked.headers()) headers.add(new HeaderLine(header));
     ring.addTo(headers);
-    return HttpResponse.create()
-        .withHeaders(headers)
-        .withEntity(
-            HttpEntities.createChunked(
-                ContentTypes.NO_CONTENT_TYPE, chunks(request, chunked.source())));
+    return forCaches(
+        request,
+        HttpResponse.create()
+            .withHeaders(headers)
+            .withEntity(
+                HttpEntities.createChunked(
+                    ContentTypes.NO_CONTENT_TYPE, chunks(request, chunked.source()))));
   }
 
   private Source<ByteString, NotUsed> chunks(Request request, DeferredResponse.ChunkSource source) {

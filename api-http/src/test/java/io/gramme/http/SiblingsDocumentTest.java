@@ -130,8 +130,8 @@ class SiblingsDocumentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"application/json, text/plain;q=0.1", "application/json, */*;q=0.1"})
-  void returnsTextListWhenClientAcceptsText(String accept) {
+  @ValueSource(strings = {"application/json, text/plain", "application/json, */*"})
+  void returnsTextListWhenTextHasWeightOfJson(String accept) {
     put("text", "Content-Type: text/plain", "A");
     put("text", "Content-Type: text/plain", "B");
     assertThat(get("text", accept).header("Content-Type")).isEqualTo("text/plain");

@@ -44,6 +44,24 @@ class SiblingsTest {
     return "X-Riak-Vclock: " + get(key).header("X-Riak-Vclock");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      application/json, */*;q=0.1                    | application/json | application/json
+      application/json, text/plain, */*              | text/plain       | multipart/mixed
+      multipart/mixed, application/json, */*;q=0.5   | multipart/mixed  | multipart/mixed
+      multipart/mixed, application/json;q=0.7, */*;q=0.5 | multipart/mixed | multipart/mixed
+      """)
+  void returnsJsonOnlyToClientThatPrefersIt(String accept, String ofRead, String ofWrite) {
+    String key = "prefers" + accept.length();
+    twoSiblings(key);
+    assertThat(get(key, "Accept: " + accept).header("Content-Type")).startsWith(ofRead);
+    assertThat(put(key + "?returnbody=true", "D", "Accept: " + accept).header("Content-Type"))
+        .startsWith(ofWrite);
+  }
+
   /** Stores the siblings B and C. */
   private static void twoSiblings(String key) {
     put(key, "A");
@@ -163,7 +181,7 @@ class SiblingsTest {
   @Test
   void returnsMultipartToWriterThatRequestsBody() {
     put("writer", "A");
-    RawResponse response = put("writer?returnbody=true", "D", "Accept: application/json");
+    RawResponse response = put("writer?returnbody=true", "D");
     assertThat(response.status()).isEqualTo(300);
     assertThat(response.header("Content-Type")).startsWith("multipart/mixed; boundary=");
     assertThat(response.body()).contains("\r\n\r\nA\r\n").contains("\r\n\r\nD\r\n");

@@ -109,6 +109,13 @@ public record Accept(List<Range> ranges) {
     return choose(type.strip().toLowerCase(Locale.ROOT)).isPresent();
   }
 
+  /** Whether a media type has a higher weight than each of the others. */
+  public boolean prefers(String mediaType, String... others) {
+    for (String other : others)
+      if (mostPrecise(other).weight() >= mostPrecise(mediaType).weight()) return false;
+    return true;
+  }
+
   /** Whether the client accepts JSON, but not plain text. */
   public boolean acceptsOnlyJson() {
     return !accepts("text/plain") && accepts("application/json");

@@ -161,13 +161,20 @@ public final class ObjectResource {
     Optional<Version> version = shown.chosen(tag);
     if (version.isPresent()) return single(request, shown, version.get());
     if (tag.isPresent()) return Response.notFound();
-    Accept accept = request.accept();
-    Optional<String> form = accept.choose(Response.TEXT, Representation.MULTIPART);
-    if (form.isPresent())
-      return form.get().equals(Response.TEXT) ? shown.list() : shown.multipart();
-    return accept.accepts(Response.JSON)
-        ? shown.json()
-        : Response.notAcceptable(ACCEPT, Response.TEXT, Representation.MULTIPART, Response.JSON);
+    if (prefersJson(request)) return shown.json();
+    return request
+        .accept()
+        .choose(Response.TEXT, Representation.MULTIPART)
+        .map(form -> form.equals(Response.TEXT) ? shown.list() : shown.multipart())
+        .orElseGet(
+            () ->
+                Response.notAcceptable(
+                    ACCEPT, Response.TEXT, Representation.MULTIPART, Response.JSON));
+  }
+
+  /** Riak's clients name JSON too, but never with a higher weight than the forms of Riak. */
+  private static boolean prefersJson(Request request) {
+    return request.accept().prefers(Response.JSON, Response.TEXT, Representation.MULTIPART);
   }
 
   static Response single(Request request, Representation shown, Version version) {
@@ -234,9 +241,8 @@ public final class ObjectResource {
     if (!request.query().has("returnbody", "true") || written.siblings().isDeleted())
       return withoutBody;
     Representation shown = shown(path, written.siblings(), written.context());
-    return written.siblings().size() == 1
-        ? shown.single(written.siblings().versions().get(0))
-        : shown.multipart();
+    if (written.siblings().size() == 1) return shown.single(written.siblings().versions().get(0));
+    return prefersJson(request) ? shown.json() : shown.multipart();
   }
 
   private DeferredResponse delete(Request request, Key key, Parameters parameters) {
