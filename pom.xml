@@ -520,6 +520,7 @@
             <includes>
               <include>src/main/java/**/*.java</include>
               <include>src/test/java/**/*.java</include>
+              <include>src/test/generated/*.java</include>
               <!-- The root project formats these, because a module sees only its own folder. -->
               <include>examples/sessions/**/*.java</include>
             </includes>

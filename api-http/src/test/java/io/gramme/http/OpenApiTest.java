@@ -25,7 +25,7 @@ class OpenApiTest {
     RawResponse response = server.send("GET /openapi.json HTTP/1.1");
     assertThat(response.header("Content-Type")).isEqualTo("application/json");
     paths = (ObjectNode) new ObjectMapper().readTree(response.body()).path("paths");
-    paths.properties().removeIf(path -> OpenApiOfKeysTest.isOfKeys(path.getKey()));
+    paths.properties().removeIf(path -> OpenApiOfDataTest.isOfData(path.getKey()));
   }
 
   @Test

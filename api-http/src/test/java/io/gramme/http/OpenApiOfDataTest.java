@@ -18,11 +18,12 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The document has all that a generated client needs for keys. */
-class OpenApiOfKeysTest {
+/** The document has all that a generated client of an application needs. */
+class OpenApiOfDataTest {
 
   private static final String PLAIN = "/buckets/{bucket}";
   private static final String TYPED = "/types/{type}" + PLAIN;
+  private static final String RENEWAL = "/keys/{key}/";
 
   @AutoClose private static RunningServer server;
   private static JsonNode document;
@@ -36,26 +37,74 @@ class OpenApiOfKeysTest {
     server.send("PUT /buckets/old/props" + json + "{\"props\":{\"allow_mult\":true}}");
   }
 
-  static boolean isOfKeys(String path) {
-    return path.contains(PLAIN);
+  static boolean isOfData(String path) {
+    return path.startsWith("/buckets") || path.startsWith("/types");
   }
 
   @Test
-  void describesEveryKindOfKey() {
+  void describesEveryRouteOfApplications() {
     assertThat(paths())
         .containsExactlyInAnyOrderElementsOf(
-            Stream.of(Route.OfKey.Content.values()).flatMap(OpenApiOfKeysTest::pathsOf).toList());
+            Stream.of(Route.class.getPermittedSubclasses())
+                .flatMap(OpenApiOfDataTest::pathsOf)
+                .toList());
+  }
+
+  /** A new kind of route fails here, and a new part of one does not compile. */
+  private static Stream<String> pathsOf(Class<?> route) {
+    return switch (route.getSimpleName()) {
+      case "Server", "Named", "Nothing" -> Stream.of();
+      case "Types" -> Stream.of("/types");
+      case "OfType" -> Stream.of(Route.OfType.Part.values()).flatMap(OpenApiOfDataTest::pathsOf);
+      case "OfBucket" ->
+          Stream.of(Route.OfBucket.Part.values()).flatMap(OpenApiOfDataTest::pathsOf);
+      case "OfKey" -> Stream.of(Route.OfKey.Content.values()).flatMap(OpenApiOfDataTest::pathsOf);
+      case "OfIndex" -> inBuckets("/index/{index}/{term}", "/index/{index}/{from}/{to}");
+      case "OfDeclaration" -> inBuckets("/indexes/{index}");
+      default -> throw new AssertionError("the description lacks " + route);
+    };
+  }
+
+  private static Stream<String> pathsOf(Route.OfType.Part part) {
+    return switch (part) {
+      case ITSELF -> Stream.of("/types/{type}");
+      case PROPERTIES -> Stream.of("/types/{type}/props");
+      case BUCKETS -> Stream.of("/buckets", "/types/{type}/buckets");
+    };
+  }
+
+  /** The first three are Riak's old path, and those of the command line. */
+  private static Stream<String> pathsOf(Route.OfBucket.Part part) {
+    return switch (part) {
+      case ITSELF, RECORDS, RANGES -> Stream.of();
+      case PROPERTIES -> inBuckets("/props");
+      case DATATYPES -> Stream.of(TYPED + "/datatypes");
+      case KEYS, BATCH, INDEXES, PERMISSIONS, CHANGES ->
+          inBuckets("/" + part.name().toLowerCase(Locale.ROOT));
+    };
   }
 
   /** The type {@code default} has no datatype, and only that type has old counters. */
   private static Stream<String> pathsOf(Route.OfKey.Content content) {
     return switch (content) {
-      case VALUE ->
-          Stream.of("/keys/{key}", "/keys", "/batch")
-              .flatMap(path -> Stream.of(PLAIN + path, TYPED + path));
-      case DATA_TYPE -> Stream.of(TYPED + "/datatypes/{key}", TYPED + "/datatypes");
+      case VALUE -> inBuckets("/keys/{key}", RENEWAL);
+      case DATA_TYPE -> Stream.of(TYPED + "/datatypes/{key}");
       case OLD_COUNTER -> Stream.of(PLAIN + "/counters/{key}");
     };
+  }
+
+  private static Stream<String> inBuckets(String... paths) {
+    return Stream.of(paths).flatMap(path -> Stream.of(PLAIN + path, TYPED + path));
+  }
+
+  /** Generators send the name of a file for a body of any type, and null for a missing one. */
+  @Test
+  void givesEveryBodyATypeAndRequiresIt() {
+    for (String path : paths())
+      for (JsonNode body : document.path("paths").path(path).findValues("requestBody")) {
+        assertThat(body.path("required").asBoolean()).as(path).isTrue();
+        assertThat(body.path("content").has("*/*")).as(path).isFalse();
+      }
   }
 
   @Test
@@ -66,10 +115,11 @@ class OpenApiOfKeysTest {
       methods.remove("head");
       // The node allows GET here as Riak does, and always returns 404.
       if (path.endsWith("/datatypes")) methods.remove("get");
-      methods.add("parameters");
+      if (path.endsWith(RENEWAL)) methods.retainAll(List.of("patch"));
       assertThat(document.path("paths").path(path).properties())
           .as(path)
           .map(Map.Entry::getKey)
+          .filteredOn(name -> !name.equals("parameters"))
           .containsExactlyInAnyOrderElementsOf(methods);
     }
   }
@@ -92,13 +142,20 @@ class OpenApiOfKeysTest {
       if (parameter.path("in").asText().equals("query"))
         described.add(parameter.path("name").asText());
     assertThat(described).containsAll(ofManual).hasSizeGreaterThan(ofManual.size());
-    for (String name : described)
-      assertThat(warningFor(name)).as(name).doesNotContain("has no effect");
-    assertThat(warningFor("colour")).contains("has no effect");
+    for (String path : paths())
+      for (JsonNode used : document.path("paths").path(path).findValues("$ref")) {
+        JsonNode parameter = document.at(used.asText().substring(1));
+        if (parameter.path("in").asText().equals("query"))
+          assertThat(warningFor(path, parameter.path("name").asText()))
+              .as(path)
+              .doesNotContain("has no effect");
+      }
+    assertThat(warningFor(PLAIN + "/keys", "colour")).contains("has no effect");
   }
 
-  private static String warningFor(String parameter) {
-    RawResponse response = server.send("OPTIONS /buckets/b/keys?" + parameter + "=1 HTTP/1.1");
+  private static String warningFor(String path, String parameter) {
+    RawResponse response =
+        server.send("OPTIONS " + example(path) + "?" + parameter + "=1 HTTP/1.1");
     return response.toString();
   }
 
@@ -117,13 +174,14 @@ class OpenApiOfKeysTest {
   private static List<String> paths() {
     return document.path("paths").properties().stream()
         .map(Map.Entry::getKey)
-        .filter(OpenApiOfKeysTest::isOfKeys)
+        .filter(OpenApiOfDataTest::isOfData)
         .toList();
   }
 
   private static String example(String path) {
     return path.replace("{type}", path.contains("/datatypes") ? "sets" : "default")
         .replace("{bucket}", path.contains("/counters") ? "old" : "b")
-        .replace("{key}", "k");
+        .replace("{index}", "a_bin")
+        .replaceAll("\\{\\w+}", "k");
   }
 }
