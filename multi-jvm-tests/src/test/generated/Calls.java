@@ -42,7 +42,7 @@ public final class Calls {
     String cursor =
         calls
             .feeds
-            .getChanges(FeedsApi.APIGetChangesRequest.builder().bucket(calls.bucket).build())
+            .getChanges(FeedsApi.APIGetChangesRequest.newBuilder().bucket(calls.bucket).build())
             .getCursor();
     calls.writeAndRead(json(arguments[2]));
     calls.renewAndPatch();
@@ -54,12 +54,12 @@ public final class Calls {
 
   private void declare() throws Exception {
     buckets.createType(
-        BucketsApi.APICreateTypeRequest.builder()
+        BucketsApi.APICreateTypeRequest.newBuilder()
             .type(bucket)
             .properties(new Properties().putPropsItem("datatype", json("\"map\"")))
             .build());
     buckets.setProperties(
-        BucketsApi.APISetPropertiesRequest.builder()
+        BucketsApi.APISetPropertiesRequest.newBuilder()
             .bucket(bucket)
             .properties(new Properties().putPropsItem("gramme_changes", json("true")))
             .build());
@@ -67,23 +67,23 @@ public final class Calls {
     expect(
         json("true"),
         buckets
-            .getProperties(BucketsApi.APIGetPropertiesRequest.builder().bucket(bucket).build())
+            .getProperties(BucketsApi.APIGetPropertiesRequest.newBuilder().bucket(bucket).build())
             .getProps()
             .get("gramme_changes"));
     indexes.declareIndex(
-        IndexesApi.APIDeclareIndexRequest.builder()
+        IndexesApi.APIDeclareIndexRequest.newBuilder()
             .bucket(bucket)
             .index("city_bin")
             .declaration(new Declaration().field("/city"))
             .build());
-    var index = IndexesApi.APIGetIndexRequest.builder().bucket(bucket).index("city_bin").build();
+    var index = IndexesApi.APIGetIndexRequest.newBuilder().bucket(bucket).index("city_bin").build();
     while (!indexes.getIndex(index).getBuilt()) Thread.sleep(100);
   }
 
   private void writeAndRead(JsonNode values) throws Exception {
     for (Map.Entry<String, JsonNode> each : values.properties()) {
       keys.putValue(
-          KeysApi.APIPutValueRequest.builder()
+          KeysApi.APIPutValueRequest.newBuilder()
               .bucket(bucket)
               .key(each.getKey())
               .body(each.getValue())
@@ -91,14 +91,14 @@ public final class Calls {
       expect(
           each.getValue(),
           keys.getValue(
-              KeysApi.APIGetValueRequest.builder().bucket(bucket).key(each.getKey()).build()));
+              KeysApi.APIGetValueRequest.newBuilder().bucket(bucket).key(each.getKey()).build()));
     }
   }
 
   private void renewAndPatch() throws Exception {
     for (String type : List.of("default", "strict")) {
       keys.putValueOfType(
-          KeysApi.APIPutValueOfTypeRequest.builder()
+          KeysApi.APIPutValueOfTypeRequest.newBuilder()
               .type(type)
               .bucket(bucket)
               .key("renewed")
@@ -106,7 +106,7 @@ public final class Calls {
               .xGrammeExpiresIn(100L)
               .build());
       keys.renewValueOfType(
-          KeysApi.APIRenewValueOfTypeRequest.builder()
+          KeysApi.APIRenewValueOfTypeRequest.newBuilder()
               .type(type)
               .bucket(bucket)
               .key("renewed")
@@ -114,14 +114,14 @@ public final class Calls {
               .build());
     }
     keys.putValueOfType(
-        KeysApi.APIPutValueOfTypeRequest.builder()
+        KeysApi.APIPutValueOfTypeRequest.newBuilder()
             .type("strict")
             .bucket(bucket)
             .key("patched")
             .body(json("{\"a\":1,\"b\":2}"))
             .build());
     keys.patchValueOfType(
-        KeysApi.APIPatchValueOfTypeRequest.builder()
+        KeysApi.APIPatchValueOfTypeRequest.newBuilder()
             .type("strict")
             .bucket(bucket)
             .key("patched")
@@ -134,10 +134,10 @@ public final class Calls {
         new Batch()
             .addWriteItem(new BatchWrite().key("batched").value(json("{\"n\":null}")))
             .addWriteItem(new BatchWrite().key("deleted").delete(true));
-    keys.batch(KeysApi.APIBatchRequest.builder().bucket(bucket).batch(writes).build());
+    keys.batch(KeysApi.APIBatchRequest.newBuilder().bucket(bucket).batch(writes).build());
     var results =
         keys.batch(
-                KeysApi.APIBatchRequest.builder()
+                KeysApi.APIBatchRequest.newBuilder()
                     .bucket(bucket)
                     .batch(new Batch().addGetItem("batched"))
                     .build())
@@ -147,7 +147,7 @@ public final class Calls {
 
   private void updateDataTypes() throws Exception {
     keys.updateDataType(
-        KeysApi.APIUpdateDataTypeRequest.builder()
+        KeysApi.APIUpdateDataTypeRequest.newBuilder()
             .type(bucket)
             .bucket(bucket)
             .key("cart")
@@ -155,7 +155,7 @@ public final class Calls {
             .build());
     var results =
         keys.batchOfType(
-                KeysApi.APIBatchOfTypeRequest.builder()
+                KeysApi.APIBatchOfTypeRequest.newBuilder()
                     .type(bucket)
                     .bucket(bucket)
                     .batch(new Batch().addGetItem("cart"))
@@ -163,11 +163,15 @@ public final class Calls {
             .getResults();
     expect(json("{\"tea_counter\":2}"), results.get(0).getValue());
     keys.addToCounter(
-        KeysApi.APIAddToCounterRequest.builder().bucket("counters").key(bucket).body("-3").build());
+        KeysApi.APIAddToCounterRequest.newBuilder()
+            .bucket("counters")
+            .key(bucket)
+            .body("-3")
+            .build());
     expect(
         "-3",
         keys.getCounter(
-            KeysApi.APIGetCounterRequest.builder().bucket("counters").key(bucket).build()));
+            KeysApi.APIGetCounterRequest.newBuilder().bucket("counters").key(bucket).build()));
   }
 
   private void query() throws Exception {
@@ -175,7 +179,7 @@ public final class Calls {
         1L,
         indexes
             .queryTerm(
-                IndexesApi.APIQueryTermRequest.builder()
+                IndexesApi.APIQueryTermRequest.newBuilder()
                     .bucket(bucket)
                     .index("city_bin")
                     .term("Oslo")
@@ -185,7 +189,7 @@ public final class Calls {
     var results =
         indexes
             .queryRange(
-                IndexesApi.APIQueryRangeRequest.builder()
+                IndexesApi.APIQueryRangeRequest.newBuilder()
                     .bucket(bucket)
                     .index("city_bin")
                     .from("A")
@@ -202,10 +206,10 @@ public final class Calls {
     while (!seen.containsAll(List.of("batched false", "deleted true"))) {
       Changes page =
           feeds.getChanges(
-              FeedsApi.APIGetChangesRequest.builder()
+              FeedsApi.APIGetChangesRequest.newBuilder()
                   .bucket(bucket)
                   .cursor(cursor)
-                  .wait(1_000)
+                  .waitMillis(1_000)
                   .build());
       page.getChanges().forEach(change -> seen.add(change.getKey() + " " + change.getDeleted()));
       cursor = page.getCursor();

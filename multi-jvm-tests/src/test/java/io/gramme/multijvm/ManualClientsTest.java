@@ -1,7 +1,6 @@
 package io.gramme.multijvm;
 
 import static io.gramme.multijvm.Manual.ROOT;
-import static io.gramme.multijvm.Manual.last;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -21,7 +20,7 @@ record ManualClientsTest(DocumentationRun run) {
   @Test
   void programsInPythonAndJavaScriptReplaceSiblingsByTheirUnion() {
     Document page = Document.read(ROOT, "docs/use/clients.md");
-    assertThat(last(run.typed(page.block("curl")))).isEqualTo("bread, jam, milk, tea\n");
+    assertThat(run.typed(page.block("curl")).get(4).text()).isEqualTo("bread, jam, milk, tea\n");
 
     for (String program :
         List.of("python3 examples/clients/cart.py", "node examples/clients/cart.mjs")) {
