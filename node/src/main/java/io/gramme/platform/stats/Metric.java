@@ -136,7 +136,7 @@ public enum Metric {
   BUILD(Kind.INFO, "version", "Version of the program."),
   READY(Kind.GAUGE, "1 while the node is ready, else 0."),
   RING_EPOCH(Kind.GAUGE, "Epoch of the current ring, 0 without a ring."),
-  RING_MEMBERS(Kind.GAUGE, "Members of the current ring."),
+  RING_MEMBERS(Kind.GAUGE, "Members of the current ring, with those that leave."),
   PEERS_REACHABLE(Kind.GAUGE, "Other members of the current ring that this node reaches."),
   PARTITIONS_WITHOUT_QUORUM(
       Kind.GAUGE, "Partitions of which this node reaches at most half of the primaries."),

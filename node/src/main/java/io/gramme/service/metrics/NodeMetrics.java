@@ -200,19 +200,17 @@ public final class NodeMetrics implements MetricSource {
   private List<MetricSample> ring() {
     NodeId self = records.nodeId();
     long epoch = view.ring().map(ring -> ring.version().epoch()).orElse(0L);
-    int members = view.ring().map(ring -> ring.version().members().size()).orElse(0);
-    // A node that leaves or waits to join must not hide a missing member.
-    long reachable =
-        view.ring().stream()
-            .flatMap(ring -> ring.version().members().stream())
-            .filter(member -> view.peers().reachable().contains(member.id()))
-            .count();
+    // An alert subtracts these two, so both count the same nodes: those that the status calls
+    // members.
+    List<NodeId> members =
+        view.ring().map(ring -> List.copyOf(ring.participants())).orElse(List.of());
+    long reachable = members.stream().filter(view.peers().reachable()::contains).count();
     int owned = view.ring().map(ring -> ring.partitionsOf(self).size()).orElse(0);
     int withoutQuorum = QuorumReach.of(view, self).map(QuorumReach::partitionsWithout).orElse(0);
     long ignored = view.clock().ignoredReadings();
     return List.of(
         MetricSample.of(Metric.RING_EPOCH, epoch),
-        MetricSample.of(Metric.RING_MEMBERS, members),
+        MetricSample.of(Metric.RING_MEMBERS, members.size()),
         MetricSample.of(Metric.PARTITIONS_OWNED, owned),
         MetricSample.of(Metric.PEERS_REACHABLE, reachable),
         MetricSample.of(Metric.PARTITIONS_WITHOUT_QUORUM, withoutQuorum),
