@@ -207,10 +207,12 @@ final class FeedConsumer {
     lost.addAll(proof.silent());
     // A node that returns to the ring brings a log whose beginning may be trimmed.
     boolean hasTrimmed = world.hasHappened(Event.TRIMMED_LOGS);
-    if (outlastsReaping || hasTrimmed) lost.addAll(lostLogs.joinedSince(proof.ring()));
-    long commits = world.members.latestRing().version().epoch() - proof.ring().version().epoch();
-    // The entries of a clock that is behind look old after its correction.
+    // To a wrong clock, a cursor looks old. So do the entries of one that was behind, after its
+    // correction.
     boolean hasWrongTimes = world.hasHappened(Event.STARTS_WITH_WRONG_CLOCK);
+    if (outlastsReaping || hasTrimmed || hasWrongTimes)
+      lost.addAll(lostLogs.joinedSince(proof.ring()));
+    long commits = world.members.latestRing().version().epoch() - proof.ring().version().epoch();
     return switch (gone.cause()) {
       case TRIMMED ->
           outlastsRetention

@@ -90,6 +90,7 @@ final class SessionHistory {
       if (isRenewal(old)
           && !old.isTombstone()
           && areCopies(now, old)
+          && isWinner(old)
           && expiryOf(now) < expiryOf(old)) throw broken("a late copy undoes a renewal");
     }
     return old.time().equals(other.time())
@@ -112,14 +113,21 @@ final class SessionHistory {
       Version original = originalOf(each);
       if (live.isPresent() && RANK.compare(originalOf(live.get()), original) < 0)
         throw broken("a renewal undoes a logout or a write");
-      boolean isWinner =
-          stored.stream()
-              .allMatch(it -> RANK.compare(originalOf(it), original) <= 0 || areCopies(it, each));
-      if (isWinner
+      if (isWinner(each)
           && expiryOf(each) > nowMillis
           && live.map(this::expiryOf).orElse(0L) < expiryOf(each))
         throw broken("an acknowledged lifetime is lost");
     }
+  }
+
+  /**
+   * Row "one of two concurrent writes": another write that outranks a version ends its renewals
+   * too.
+   */
+  private boolean isWinner(Version version) {
+    Version original = originalOf(version);
+    return stored.stream()
+        .allMatch(it -> RANK.compare(originalOf(it), original) <= 0 || areCopies(it, version));
   }
 
   /** A renewal has its expiry in its dot, also as a tombstone. */
