@@ -26,6 +26,7 @@
     <module>cli</module>
     <module>api-http</module>
     <module>bench</module>
+    <module>server</module>
     <module>ycsb</module>
     <module>multi-jvm-tests</module>
   </modules>
@@ -419,6 +420,20 @@
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
+          <executions>
+            <!-- Shares the fixtures of a module's tests with the tests of server; where a module names a phase. -->
+            <execution>
+              <id>fixtures</id>
+              <phase>none</phase>
+              <goals>
+                <goal>test-jar</goal>
+              </goals>
+              <configuration>
+                <!-- With -Dmaven.test.skip=true, Maven still resolves this jar, so it must exist. -->
+                <skip>false</skip>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>

@@ -9,31 +9,13 @@
     <version>0.6.0</version>
   </parent>
   <artifactId>gramme-api-http</artifactId>
-  <name>Gramme HTTP front end</name>
-
-  <properties>
-    <!-- scripts/dev-cluster needs only the directory of the distribution. -->
-    <tarball.skip>false</tarball.skip>
-  </properties>
+  <name>Gramme HTTP port</name>
 
   <dependencies>
     <dependency>
       <groupId>io.gramme</groupId>
-      <artifactId>gramme-api-pb</artifactId>
+      <artifactId>gramme-api</artifactId>
       <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.gramme</groupId>
-      <artifactId>gramme-api-redis</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <!-- Not used by the node: its jar is in the distribution for scripts/load-orders. -->
-      <groupId>io.gramme</groupId>
-      <artifactId>gramme-bench</artifactId>
-      <version>${project.version}</version>
-      <scope>runtime</scope>
-      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
@@ -48,10 +30,6 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-    </dependency>
-    <dependency>
       <!-- The page for operators loads it from the node. -->
       <groupId>org.webjars.npm</groupId>
       <artifactId>preact</artifactId>
@@ -59,25 +37,22 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
-      <!-- For a test, and in the distribution for scripts/gramme; the node does not use it. -->
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Creates the certificates of the tests. -->
       <groupId>io.gramme</groupId>
       <artifactId>gramme-cli</artifactId>
       <version>${project.version}</version>
-      <scope>runtime</scope>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <!-- For a test, and beside the loader in the distribution; the node does not use it. -->
-      <groupId>io.gramme</groupId>
-      <artifactId>gramme-client</artifactId>
-      <version>${project.version}</version>
-      <scope>runtime</scope>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>io.gramme</groupId>
+          <artifactId>gramme-api-pb</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 
@@ -100,104 +75,11 @@
     </resources>
     <plugins>
       <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
+        <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- RecipesTest runs the examples that the distribution contains. -->
-            <id>default-testCompile</id>
-            <configuration>
-              <compileSourceRoots>
-                <compileSourceRoot>${project.build.testSourceDirectory}</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../examples/sessions</compileSourceRoot>
-              </compileSourceRoots>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-clean-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- The assembly deletes nothing, so scripts would find the jars of an earlier version or library. -->
-            <id>earlier-distributions</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>clean</goal>
-            </goals>
-            <configuration>
-              <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets>
-                <fileset>
-                  <directory>${project.build.directory}</directory>
-                  <includes>
-                    <include>gramme-*.tar.gz</include>
-                    <include>gramme-*/lib/**</include>
-                    <include>gramme-*/scripts/**</include>
-                    <include>gramme-*/docs/**</include>
-                  </includes>
-                </fileset>
-              </filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- The manual page of the distribution, from the help texts. -->
-            <id>manual-page</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>java</goal>
-            </goals>
-            <configuration>
-              <mainClass>io.gramme.cli.ManualPage</mainClass>
-              <arguments>
-                <argument>${project.basedir}/../scripts/gramme</argument>
-                <argument>${project.build.directory}/gramme.1</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <artifactId>maven-assembly-plugin</artifactId>
-        <configuration>
-          <finalName>gramme-${project.version}</finalName>
-          <appendAssemblyId>false</appendAssemblyId>
-          <attach>false</attach>
-          <tarLongFileMode>posix</tarLongFileMode>
-        </configuration>
-        <executions>
-          <execution>
-            <id>distribution</id>
+            <id>fixtures</id>
             <phase>package</phase>
-            <goals>
-              <goal>single</goal>
-            </goals>
-            <configuration>
-              <descriptors>
-                <descriptor>src/assembly/dir.xml</descriptor>
-              </descriptors>
-            </configuration>
-          </execution>
-          <execution>
-            <id>tarball</id>
-            <phase>package</phase>
-            <goals>
-              <goal>single</goal>
-            </goals>
-            <configuration>
-              <skipAssembly>${tarball.skip}</skipAssembly>
-              <descriptors>
-                <descriptor>src/assembly/tar.xml</descriptor>
-              </descriptors>
-            </configuration>
           </execution>
         </executions>
       </plugin>

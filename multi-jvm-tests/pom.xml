@@ -44,7 +44,7 @@
     </dependency>
     <dependency>
       <groupId>io.gramme</groupId>
-      <artifactId>gramme-api-http</artifactId>
+      <artifactId>gramme-server</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>

@@ -43,7 +43,7 @@ is_source_tree() { [ -f "$ROOT/pom.xml" ] && [ ! -d "$ROOT/lib" ]; }
 distribution() {
   if ! is_source_tree; then say "$ROOT"; return; fi
   local dir
-  for dir in "$ROOT"/api-http/target/gramme-*/; do
+  for dir in "$ROOT"/server/target/gramme-*/; do
     if [ -d "$dir/lib" ]; then say "${dir%/}"; return; fi
   done
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 final class DistributionTest {
 
   private static final Path FOLDER = Path.of("target", "tarball").toAbsolutePath();
-  private static final Path BUILT = Path.of("..", "api-http", "target").toAbsolutePath();
+  private static final Path BUILT = Path.of("..", "server", "target").toAbsolutePath();
   private static final Installation INSTALLATION = new Installation(FOLDER);
 
   private static final String LINK_TO_FILE = "]\\((?!https?:|#)([^)#]+)";

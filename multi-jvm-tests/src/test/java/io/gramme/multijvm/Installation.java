@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 record Installation(Path folder) {
 
-  private static final Path BUILT = Path.of("..", "api-http", "target");
+  private static final Path BUILT = Path.of("..", "server", "target");
   private static final long TIMEOUT_SECONDS = 300;
 
   /**

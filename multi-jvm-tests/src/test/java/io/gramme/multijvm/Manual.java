@@ -14,7 +14,7 @@ final class Manual implements ParameterResolver {
 
   static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
   static final String JAVA =
-      "java -XX:TieredStopAtLevel=1 -cp 'api-http/target/gramme-0.6.0/lib/*'";
+      "java -XX:TieredStopAtLevel=1 -cp 'server/target/gramme-0.6.0/lib/*'";
 
   @Override
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {

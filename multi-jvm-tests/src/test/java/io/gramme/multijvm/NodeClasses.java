@@ -87,8 +87,10 @@ record NodeClasses(List<String> options, String mainClass, boolean hasPbPort) {
     }
   }
 
+  /** Up to 0.5.0, the module of the HTTP port also builds the distribution. */
   private static Path built(Path root) {
-    return root.resolve("api-http").resolve("target");
+    String module = Files.isDirectory(root.resolve("server")) ? "server" : "api-http";
+    return root.resolve(module).resolve("target");
   }
 
   private static Optional<Path> distribution(Path root) throws IOException {

@@ -14,7 +14,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The rules of the modules {@code api}, {@code api-pb}, {@code api-redis} and {@code api-http}. */
+/** The rules of the modules {@code api} and {@code server}, and of the three ports. */
 @AnalyzeClasses(
     packages = {
       "io.gramme.api",
