@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.Address;
@@ -87,10 +88,15 @@ final class PekkoCluster {
     return addresses;
   }
 
-  /** Joins the cluster of the members at some addresses. */
+  /**
+   * Joins the cluster of the members at some addresses, through one of them. A join through seed
+   * nodes would make each member parse and compare this node's configuration while it serves
+   * requests. The choice is random, so that a later attempt avoids a member that does not answer.
+   */
   void join(List<String> addresses) {
-    LOG.info("Joining the Pekko cluster of {}", addresses);
-    cluster.joinSeedNodes(addresses.stream().map(AddressFromURIString::parse).toList());
+    String contact = addresses.get(ThreadLocalRandom.current().nextInt(addresses.size()));
+    LOG.info("Joining the Pekko cluster through {}", contact);
+    cluster.join(AddressFromURIString.parse(contact));
   }
 
   /** Creates a cluster that contains only this node. */
