@@ -18,6 +18,9 @@ record PlatformConfig(Config config, Config defaults) {
 
   private static final String ROOT = "pekko";
 
+  /** A join compares no settings, so nothing else keeps a node with one out of the cluster. */
+  private static final String DOWNING_PROVIDER = "pekko.cluster.downing-provider-class";
+
   /** The blocks of settings that Pekko reads. */
   static final List<String> BLOCKS =
       List.of(ROOT, "gramme.vnode-dispatcher", "gramme.selector-dispatcher");
@@ -77,6 +80,9 @@ record PlatformConfig(Config config, Config defaults) {
     String other = REPLACED.get(setting.name());
     if (other != null)
       throw new SettingRefusedException(setting.stated() + " has no effect; set " + other);
+    if (setting.name().equals(DOWNING_PROVIDER))
+      throw new SettingRefusedException(
+          setting.stated() + " would stop nodes during a network partition; remove it");
     // The value can also be the name of a dispatcher that replaces this one.
     if (!names.references().contains(setting.name()))
       new PlatformValue(setting, standard(setting.name())).check();

@@ -46,6 +46,13 @@ class PlatformConfigTest {
   }
 
   @Test
+  void rejectsDowningProvider() {
+    assertThatThrownBy(() -> check("pekko.cluster.downing-provider-class = a.B"))
+        .isInstanceOf(SettingRefusedException.class)
+        .hasMessageEndingWith("would stop nodes during a network partition; remove it");
+  }
+
+  @Test
   void acceptsDefaults() {
     assertThatCode(() -> check("")).doesNotThrowAnyException();
   }

@@ -95,7 +95,7 @@ final class PekkoCluster {
    */
   void join(List<String> addresses) {
     String contact = addresses.get(ThreadLocalRandom.current().nextInt(addresses.size()));
-    LOG.info("Joining the Pekko cluster through {}", contact);
+    LOG.debug("Joining the Pekko cluster through {}", contact);
     cluster.join(AddressFromURIString.parse(contact));
   }
 
