@@ -129,6 +129,20 @@ class NodeMetricsTest {
             "versions_expired");
   }
 
+  /** The alert for an unreachable member subtracts the two. */
+  @Test
+  void countsLeavingMemberButNoStrangerAsMemberAndAsReachable() {
+    NodeId stranger = new NodeId("cat");
+    RingVersion both = RingVersion.first(List.of(Member.of(ANN), Member.of(BOB)), 16, 3);
+    view.publishRing(Ring.of(both.next(ANN, 1, List.of(Member.of(ANN)), Ring.of(both).marks())));
+    view.publishPeers(new Peers(Map.of(stranger, new Peers.Peer(stranger, "", true))));
+    assertThat(value(Metric.RING_MEMBERS)).isEqualTo(2);
+    assertThat(value(Metric.PEERS_REACHABLE)).isZero();
+
+    view.publishPeers(new Peers(Map.of(BOB, new Peers.Peer(BOB, "", true))));
+    assertThat(value(Metric.PEERS_REACHABLE)).isEqualTo(1);
+  }
+
   @Test
   void countsPartitionsThatFailOnlyWithQuorumsOfOneBucket() {
     NodeId cat = new NodeId("cat");
