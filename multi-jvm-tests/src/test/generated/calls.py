@@ -24,6 +24,14 @@ for key, value in json.loads(values).items():
     keys.put_value(bucket, key, value)
     assert keys.get_value(bucket, key) == value, key
 
+try:
+    keys.put_value(bucket, "text", None)
+    raise AssertionError("None has replaced a value")
+except api.ApiException as rejection:
+    assert rejection.status == 400
+keys.batch(bucket, api.Batch(write=[api.BatchWrite(key="null", value=None)]))
+assert keys.get_value_without_preload_content(bucket, "null").data == b"null"
+
 for bucket_type in ("default", "strict"):
     keys.put_value_of_type(bucket_type, bucket, "renewed", [1], x_gramme_expires_in=100)
     keys.renew_value_of_type(bucket_type, bucket, "renewed", x_gramme_expires_in=5000)

@@ -45,6 +45,16 @@ class ContentTypeTest {
   }
 
   @Test
+  void rejectsEmptyJsonOnlyFromGeneratedPythonClient() {
+    String put = "PUT /buckets/ct/keys/empty HTTP/1.1\nContent-Type: application/json\n";
+    String python = put + "User-Agent: OpenAPI-Generator/1.0.0/python\n";
+    assertThat(server.send(python + "Content-Length: 0").status()).isEqualTo(400);
+    assertThat(server.send("GET /buckets/ct/keys/empty HTTP/1.1").status()).isEqualTo(404);
+    assertThat(server.send(put + "Content-Length: 0").status()).isEqualTo(204);
+    assertThat(server.send(python + "\n1").status()).isEqualTo(204);
+  }
+
+  @Test
   void returns415ForInvalidContentType() {
     RawResponse response =
         server.send("PUT /buckets/ct/keys/bad HTTP/1.1\nContent-Type: garbage\n\nx");

@@ -45,6 +45,9 @@ sealed interface ParsedWrite {
   static ParsedWrite of(Request request, BucketPath path, Key key, Limits limits) {
     Optional<Response> typeProblem = typeProblem(request);
     if (typeProblem.isPresent()) return new Invalid(typeProblem.get());
+    if (isPythonsNone(request))
+      return new Invalid(
+          Response.text(400, "the value is missing; write the JSON value null in a batch\n"));
     CausalContext context = context(request);
     if (context instanceof Unreadable unreadable) return new Invalid(unreadable.response());
     Optional<Lifetime> lifetime = ExpiresInHeader.lifetime(request);
@@ -60,6 +63,19 @@ sealed interface ParsedWrite {
     if (entriesProblem.isPresent())
       return new Invalid(Response.text(413, entriesProblem.get() + "\n"));
     return new Valid(value, ((Known) context).context(), lifetime.get());
+  }
+
+  /**
+   * The Python client of OpenAPI Generator sends {@code None} as an empty body, which no schema can
+   * prevent. All other clients may store an empty value with any content type, as in Riak.
+   */
+  private static boolean isPythonsNone(Request request) {
+    return request.body().size() == 0
+        && request.header("Content-Type").orElseThrow().equals("application/json")
+        && request
+            .header("User-Agent")
+            .filter(agent -> agent.startsWith("OpenAPI-Generator/") && agent.endsWith("/python"))
+            .isPresent();
   }
 
   private static Optional<Response> typeProblem(Request request) {
