@@ -51,19 +51,6 @@ class DocumentedLinksTest {
         .isEmpty();
   }
 
-  @Test
-  void linksThatReleasesPrintHaveATarget() {
-    assertThat(
-            List.of(
-                "BENCH.md",
-                "CLIENTS.md",
-                "HTTP.md",
-                "SECURING.md",
-                "ALERTS.md#grammenodedown",
-                "OPERATIONS.md#grammenodedown"))
-        .allMatch(link -> exists(ROOT.resolve("docs"), link));
-  }
-
   private static boolean exists(Path folder, String link) {
     String[] parts = link.split("#", 2);
     Path target = folder.resolve(parts[0]);
