@@ -82,6 +82,7 @@ final class ClientWrite {
 
   private void send(Machine machine) {
     Duration queued = timeInBatch();
+    // Limit "Waiting in a batch"
     boolean isRequired = queued.isZero() && cluster.availability.mustAccept(item, machine);
     Attempt attempt =
         new Attempt(machine, machine.ring(), content, identity, cluster.world.now(), isRequired);
