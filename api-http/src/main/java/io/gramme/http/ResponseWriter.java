@@ -117,7 +117,7 @@ record ResponseWriter(
     List<HttpHeader> headers = new ArrayList<>(response.headers().size() + 3);
     headers.add(new HeaderLine(new Header("Content-Type", response.contentType())));
     for (Header header : response.withAnyReason().headers()) headers.add(new HeaderLine(header));
-    ring.addTo(headers);
+    headers.addAll(ring.current());
     headers.add(date.now());
     return HttpResponse.create()
         .withStatus(response.status())
@@ -132,7 +132,7 @@ record ResponseWriter(
     List<HttpHeader> headers = new ArrayList<>(2);
     headers.add(new HeaderLine(new Header("Content-Type", chunked.contentType())));
     for (Header header : chunked.headers()) headers.add(new HeaderLine(header));
-    ring.addTo(headers);
+    headers.addAll(ring.current());
     return forCaches(
         request,
         HttpResponse.create()

@@ -2,8 +2,8 @@ package io.gramme.http;
 
 import io.gramme.core.model.NodeId;
 import io.gramme.http.exchange.Header;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -22,12 +22,12 @@ final class RingHeader {
   private static final int MAX_LATE = 8;
   private static final long NO_RING = 0;
 
-  /** The last header with its epoch, in one object, so that both always match. */
-  private record Cached(long epoch, Optional<HttpHeader> header) {}
+  /** The last headers with their sources, in one object, so that they always match. */
+  private record Cached(long epoch, Set<NodeId> late, List<HttpHeader> headers) {}
 
   private final LongSupplier epoch;
   private final Supplier<Set<NodeId>> late;
-  private volatile Cached cached = new Cached(NO_RING, Optional.empty());
+  private volatile Cached cached = new Cached(NO_RING, Set.of(), List.of());
 
   /**
    * @param epoch the epoch of the current ring, 0 for none; called for every response
@@ -37,24 +37,22 @@ final class RingHeader {
     this.epoch = epoch;
   }
 
-  /** Adds the header to those of a response. */
-  void addTo(List<HttpHeader> headers) {
-    current().ifPresent(headers::add);
+  /** The headers for the current ring and its late members. */
+  List<HttpHeader> current() {
+    long now = epoch.getAsLong();
     Set<NodeId> members = late.get();
-    if (members.isEmpty()) return;
-    List<String> ids = members.stream().map(NodeId::value).sorted().limit(MAX_LATE).toList();
-    headers.add(new HeaderLine(new Header(LATE, String.join(",", ids))));
+    Cached last = cached;
+    if (last.epoch() == now && last.late().equals(members)) return last.headers();
+    Cached next = new Cached(now, members, headers(now, members));
+    cached = next;
+    return next.headers();
   }
 
-  /** The header for the current ring. */
-  Optional<HttpHeader> current() {
-    long now = epoch.getAsLong();
-    Cached last = cached;
-    if (last.epoch() == now) return last.header();
-    Header header = new Header(NAME, Long.toString(now));
-    Cached next =
-        new Cached(now, now == NO_RING ? Optional.empty() : Optional.of(new HeaderLine(header)));
-    cached = next;
-    return next.header();
+  private static List<HttpHeader> headers(long epoch, Set<NodeId> late) {
+    List<HttpHeader> headers = new ArrayList<>();
+    if (epoch != NO_RING) headers.add(new HeaderLine(new Header(NAME, Long.toString(epoch))));
+    List<String> ids = late.stream().map(NodeId::value).sorted().limit(MAX_LATE).toList();
+    if (!ids.isEmpty()) headers.add(new HeaderLine(new Header(LATE, String.join(",", ids))));
+    return List.copyOf(headers);
   }
 }

@@ -55,10 +55,10 @@ class RingHeaderTest {
   void createsHeaderOncePerRing() {
     AtomicLong epoch = new AtomicLong(3);
     RingHeader header = new RingHeader(epoch::get, Set::of);
-    var third = header.current().orElseThrow();
-    assertThat(header.current().orElseThrow()).isSameAs(third);
+    var third = header.current().get(0);
+    assertThat(header.current().get(0)).isSameAs(third);
     epoch.set(4);
-    assertThat(header.current().orElseThrow().value()).isEqualTo("4");
+    assertThat(header.current().get(0).value()).isEqualTo("4");
   }
 
   @Test
