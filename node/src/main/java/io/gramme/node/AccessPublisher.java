@@ -1,6 +1,7 @@
 package io.gramme.node;
 
 import io.gramme.cluster.access.AccessCatalog;
+import io.gramme.cluster.access.AccessKeeper;
 import io.gramme.cluster.access.AccessLevel;
 import io.gramme.cluster.access.ClientLevel;
 import io.gramme.cluster.access.LevelFile;
@@ -9,7 +10,6 @@ import io.gramme.service.NodeView;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Applies users and levels to this node, and stores the levels in their file. A damaged journal
  * does not lower the levels: those of the file apply until the ring has later ones.
  */
-final class AccessPublisher implements Consumer<AccessCatalog> {
+final class AccessPublisher implements AccessKeeper.Listener {
 
   private static final Logger LOG = LoggerFactory.getLogger(AccessPublisher.class);
 
@@ -26,13 +26,15 @@ final class AccessPublisher implements Consumer<AccessCatalog> {
 
   private final NodeView view;
   private final LevelFile file;
+  private final Runnable whenPublished;
   private final Executor blocking;
   private AccessCatalog last;
 
   /** Applies the levels of the file. Create it before the journal is read. */
-  AccessPublisher(NodeView view, LevelFile file, Executor blocking) {
+  AccessPublisher(NodeView view, LevelFile file, Runnable whenPublished, Executor blocking) {
     this.view = view;
     this.file = file;
+    this.whenPublished = whenPublished;
     this.blocking = blocking;
     last = read();
     view.publishLastLevels(last);
@@ -51,7 +53,12 @@ final class AccessPublisher implements Consumer<AccessCatalog> {
   }
 
   @Override
-  public void accept(AccessCatalog catalog) {
+  public void behindChanged(boolean isBehind) {
+    view.publishBehind(AccessKeeper.PATH, isBehind);
+  }
+
+  @Override
+  public void published(AccessCatalog catalog) {
     boolean isOutdated = catalog.levelsVersion() < last.levelsVersion();
     AccessCatalog now =
         isOutdated
@@ -61,6 +68,7 @@ final class AccessPublisher implements Consumer<AccessCatalog> {
     last = now;
     view.publishAccess(now);
     if (isChanged) blocking.execute(this::store);
+    whenPublished.run();
   }
 
   /** Stores the current levels, so that two changes in a row cannot overtake each other. */

@@ -62,7 +62,7 @@ import io.gramme.request.consensus.ConsensusInbox;
 import io.gramme.request.consensus.ConsensusLimits;
 import io.gramme.request.consensus.ConsensusRequests;
 import io.gramme.request.coordination.running.Coordinators;
-import io.gramme.service.data.MarkedFeature;
+import io.gramme.service.NodeReports;
 import io.gramme.service.query.QueryCoordinator;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.journal.JournalCopy;
@@ -93,6 +93,7 @@ final class ActorFactory {
   private final NodeGuardian.Dependencies dependencies;
   private final NetworkFaults faults;
   private final ThisNode node;
+  private final NodeReports reports;
   private final Executor blocking;
   private final ActorRef<NodeGuardian.Command> guardian;
   private final RecordRules rules;
@@ -115,6 +116,7 @@ final class ActorFactory {
     this.faults = faults;
     this.blocking = blocking;
     this.guardian = guardian;
+    this.reports = dependencies.view().reports();
     NodeSettings settings = dependencies.settings();
     node =
         new ThisNode(
@@ -189,7 +191,7 @@ final class ActorFactory {
             this::written,
             this::writerWaitMicros,
             System::nanoTime,
-            dependencies.view()::publishAdmission));
+            reports::publishAdmission));
   }
 
   /** A slice has up to 32 hints, and they must leave much faster than they have come. */
@@ -295,35 +297,8 @@ final class ActorFactory {
             node.clock(),
             this::isJournalFull,
             dependencies.isJournalWhole(),
-            isBehind -> dependencies.view().publishBehind(BucketKeeper.PATH, isBehind),
-            catalog -> {
-              onBucketsStored(catalog);
-              fences.acceptRecords();
-            },
-            catalog -> {
-              if (catalog.hasDataTypes()) use(Feature.DATA_TYPES);
-              if (catalog.hasConsistentTypes()) use(Feature.CONSISTENT_TYPES);
-              dependencies.view().publishCatalog(catalog);
-              progress.onPublished();
-              guardian.tell(new NodeGuardian.BucketsPublished(catalog));
-            }));
-  }
-
-  /** The vnodes store records before a member has confirmed the catalog of a whole journal. */
-  private void onBucketsStored(BucketCatalog catalog) {
-    if (catalog.hasHadFeeds()) use(Feature.CHANGE_FEEDS);
-    if (catalog.hasSingleIndexes()) use(Feature.SINGLE_INDEXES);
-    if (MarkedFeature.EXPIRING_STATES.isMarkedIn(catalog)) use(Feature.EXPIRING_STATES);
-    DataDirectory directory = dependencies.directory();
-    directory.declaredIndexes().follow(catalog.declarations());
-    if (directory.format() >= Feature.CHANGE_FEEDS.format())
-      directory.changeLogs().follow(catalog::hasFeed, node.clock().time());
-  }
-
-  /** Earlier versions must not read the disk or the messages of this node any more. */
-  private void use(Feature feature) {
-    dependencies.directory().raiseFormat(feature.format());
-    dependencies.view().publishFormat(feature.format());
+            new BucketKeeperListener(
+                dependencies.view(), guardian, dependencies.directory(), progress, fences)));
   }
 
   Behavior<CatalogKeeper.Command> accessKeeper(CatalogProgress progress) {
@@ -335,12 +310,11 @@ final class ActorFactory {
             isInUse -> dependencies.view().membersLacking(Feature.USERS, isInUse),
             this::isJournalFull,
             dependencies.isJournalWhole(),
-            isBehind -> dependencies.view().publishBehind(AccessKeeper.PATH, isBehind),
             new AccessPublisher(
-                    dependencies.view(),
-                    LevelFile.in(dependencies.settings().dataDirectory()),
-                    blocking)
-                .andThen(catalog -> progress.onPublished())));
+                dependencies.view(),
+                LevelFile.in(dependencies.settings().dataDirectory()),
+                progress::onPublished,
+                blocking)));
   }
 
   Behavior<RingProtocol.Command> ringKeeper() {
@@ -351,11 +325,8 @@ final class ActorFactory {
             this::report,
             node.wallMillis(),
             this::isJournalFull,
-            now -> guardian.tell(new NodeGuardian.RingPublished(now)),
-            state -> guardian.tell(new NodeGuardian.RingStatePublished(state)),
-            delta -> guardian.tell(new NodeGuardian.RingDeltaPublished(delta)),
-            dependencies.view()::publishRejected,
-            dependencies.directory().syncMarks()::of));
+            dependencies.directory().syncMarks()::of,
+            new RingKeeperListener(reports, guardian)));
   }
 
   Behavior<RingGossip.Command> ringGossip(ActorRef<RingProtocol.Command> ring, ComparedDisk disk) {
@@ -368,13 +339,7 @@ final class ActorFactory {
             this::report,
             random::nextInt,
             ring,
-            endpoints -> guardian.tell(new NodeGuardian.EndpointsPublished(endpoints)),
-            dependencies.view()::publishMembershipStatus,
-            reply -> {
-              disk.checkStart(reply.earlierStart(), reply.syncMark());
-              votingGate.onStartChecked(reply.from());
-            },
-            disk::exceedStart));
+            new RingGossipListener(dependencies.view(), guardian, disk, votingGate)));
   }
 
   Behavior<SyncMarkWriter.Command> syncMarkWriter() {
@@ -396,7 +361,7 @@ final class ActorFactory {
           return new StorageReport(
               stored,
               Math.max(0, free - dependencies.directory().minFreeBytes()),
-              dependencies.view().transfers().bytesPerSecond());
+              reports.transfers().bytesPerSecond());
         },
         blocking);
   }
@@ -423,15 +388,9 @@ final class ActorFactory {
             dependencies.view()::formats,
             settings.bootstrap().probeEvery(),
             RunningClock.OF_PROCESS,
-            peers -> guardian.tell(new NodeGuardian.PeersPublished(peers)),
-            dependencies.view()::publishSelf,
-            answers -> {
-              dependencies.view().publishProbeAnswers(answers);
-              gossip.tell(new RingGossip.PeersAnswered(answers.values()));
-            },
             dependencies.view()::isNewRing,
-            dependencies.view()::publishSettled,
-            dependencies.restart()));
+            new PeerMonitorListener(
+                dependencies.view(), guardian, gossip, dependencies.restart())));
   }
 
   Behavior<Object> antiEntropy(
@@ -463,7 +422,7 @@ final class ActorFactory {
             voters::standing,
             voters::losses,
             antiEntropy,
-            dependencies.view()::publishWithoutVote);
+            reports::publishWithoutVote);
     return host -> new Enrolments(host, enrolments, node.randomness().getAsLong() >>> 2);
   }
 
@@ -480,7 +439,7 @@ final class ActorFactory {
                 Runtime.getRuntime().availableProcessors(), Runtime.getRuntime().maxMemory()),
             settings.antiEntropy().timeout(),
             e -> log.error("A reaping round failed; a later scan repeats it", e),
-            dependencies.view()::publishTombstones);
+            reports::publishTombstones);
     return host -> new RunningReaps(host, reaps);
   }
 
@@ -533,6 +492,6 @@ final class ActorFactory {
             () ->
                 dependencies.view().catalog().filter(BucketCatalog::hasConsistentTypes).isPresent(),
             (of, partition, mark) -> ring.tell(new RingProtocol.PublishMark(of, partition, mark)),
-            dependencies.view()::publishTransfers));
+            reports::publishTransfers));
   }
 }

@@ -189,12 +189,12 @@ public final class NodeServices {
 
   /** Sets the port that the probe response and the report of this node name. */
   public void publish(ProtobufPort port) {
-    view.publishProtobufPort(port);
+    view.reports().publishProtobufPort(port);
   }
 
   /** Lets the overview name the port for Redis clients. */
   public void publishRedisPort(int port) {
-    view.publishRedisPort(port);
+    view.reports().publishRedisPort(port);
   }
 
   void changeBackupRate(long bytesPerSecond) {

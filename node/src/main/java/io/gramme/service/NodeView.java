@@ -4,7 +4,6 @@ import io.gramme.cluster.access.AccessCatalog;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.liveness.FormatVersions;
 import io.gramme.cluster.liveness.Lateness;
-import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.cluster.liveness.RunningClock;
@@ -17,15 +16,10 @@ import io.gramme.core.causality.SteadyClock;
 import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
-import io.gramme.platform.admission.AdmissionView;
 import io.gramme.repair.antientropy.AntiEntropyView;
-import io.gramme.repair.reaping.TombstonesView;
-import io.gramme.repair.transfer.TransfersView;
 import io.gramme.replica.hints.HintsView;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -41,16 +35,15 @@ public final class NodeView {
   private final SteadyClock time;
   private final HybridClock clock;
   private final Optional<NodeTls> tls;
+  private final NodeReports reports = new NodeReports();
   private final WatchedKeys watchedKeys = new WatchedKeys();
   private final Lateness lateness =
       new Lateness(System::nanoTime, RunningClock.OF_PROCESS::stalledNanos);
   private volatile Ring ring;
   private volatile RingState state;
   private volatile MembershipStatus membershipStatus = MembershipStatus.UNKNOWN;
-  private volatile List<NodeDescriptor> rejected = List.of();
   private volatile boolean isComparingDisk;
   private volatile boolean hasAcknowledgedWrites;
-  private volatile String waitingFor = "";
   private volatile SortedMap<NodeId, ProbeAnswer> probeAnswers = Collections.emptySortedMap();
   private volatile BucketCatalog catalog;
   private final Set<String> behind = ConcurrentHashMap.newKeySet();
@@ -64,20 +57,17 @@ public final class NodeView {
   private volatile boolean arePortsOpen;
   private volatile boolean isNewRing;
   private volatile AntiEntropyView antiEntropy = AntiEntropyView.NONE;
-  private volatile Optional<Set<Integer>> withoutVote = Optional.empty();
-  private volatile TombstonesView tombstones = TombstonesView.NONE;
-  private volatile AdmissionView admission;
   private volatile HintsView hints = HintsView.NONE;
-  private volatile TransfersView transfers = TransfersView.NONE;
-  private volatile Optional<Instant> newestBackup = Optional.empty();
-  private volatile ProtobufPort protobufPort = ProtobufPort.CLOSED;
-  private volatile Optional<Integer> redisPort = Optional.empty();
 
   /** The view of a node whose actors have published nothing yet. */
   public NodeView(SteadyClock time, HybridClock clock, Optional<NodeTls> tls) {
     this.time = time;
     this.clock = clock;
     this.tls = tls;
+  }
+
+  public NodeReports reports() {
+    return reports;
   }
 
   /** Which nodes respond late to the requests of this one. */
@@ -115,15 +105,6 @@ public final class NodeView {
         : membershipStatus;
   }
 
-  public void publishRejected(List<NodeDescriptor> now) {
-    rejected = now;
-  }
-
-  /** The running processes that this node has rejected, because another node has their id. */
-  public List<NodeDescriptor> rejected() {
-    return rejected;
-  }
-
   /** The reason for a client while this node may not serve, or lacks its ring or its buckets. */
   public String whyNotReady() {
     return membershipStatus().mayServe()
@@ -143,20 +124,6 @@ public final class NodeView {
   /** Whether the node has acknowledged a write since it started. */
   public boolean hasAcknowledgedWrites() {
     return hasAcknowledgedWrites;
-  }
-
-  /**
-   * The node has asked a seed to join its ring.
-   *
-   * @param message the event for which it waits
-   */
-  public void publishWaitingFor(String message) {
-    waitingFor = message;
-  }
-
-  /** The event for which a joining node waits; empty if it has not asked to join. */
-  public String waitingFor() {
-    return waitingFor;
   }
 
   public void publishProbeAnswers(SortedMap<NodeId, ProbeAnswer> now) {
@@ -279,57 +246,6 @@ public final class NodeView {
     antiEntropy = now;
   }
 
-  public void publishWithoutVote(Set<Integer> partitions) {
-    withoutVote = Optional.of(Set.copyOf(partitions));
-  }
-
-  public void publishTombstones(TombstonesView now) {
-    tombstones = now;
-  }
-
-  /** The tombstones that wait for reaping. */
-  public TombstonesView tombstones() {
-    return tombstones;
-  }
-
-  public void publishTransfers(TransfersView now) {
-    transfers = now;
-  }
-
-  /** The transfers of this node. */
-  public TransfersView transfers() {
-    return transfers;
-  }
-
-  public void publishNewestBackup(Instant begin) {
-    newestBackup = Optional.of(begin);
-  }
-
-  /**
-   * The time of the newest backup of this node; {@link Instant#MIN} if there is none. Empty without
-   * a backup directory, and until it was read.
-   */
-  public Optional<Instant> newestBackup() {
-    return newestBackup;
-  }
-
-  public void publishProtobufPort(ProtobufPort now) {
-    protobufPort = now;
-  }
-
-  public ProtobufPort protobufPort() {
-    return protobufPort;
-  }
-
-  public void publishRedisPort(int port) {
-    redisPort = Optional.of(port);
-  }
-
-  /** Empty if the node has no port for Redis clients. */
-  public Optional<Integer> redisPort() {
-    return redisPort;
-  }
-
   /** TLS between nodes; empty without a certificate. */
   public Optional<NodeTls> tls() {
     return tls;
@@ -364,23 +280,9 @@ public final class NodeView {
     return hints;
   }
 
-  public void publishAdmission(AdmissionView now) {
-    admission = now;
-  }
-
   /** The state of anti-entropy. */
   public AntiEntropyView antiEntropy() {
     return antiEntropy;
-  }
-
-  /** The partitions in which this node does not vote yet; empty without a consistent type. */
-  public Optional<Set<Integer>> withoutVote() {
-    return withoutVote;
-  }
-
-  /** The state of admission control; empty before its first evaluation. */
-  public Optional<AdmissionView> admission() {
-    return Optional.ofNullable(admission);
   }
 
   /** Whether the peers have had time to find this node, and to form one cluster with it. */

@@ -32,19 +32,19 @@ class AccessPublisherTest {
   }
 
   private AccessPublisher start() {
-    return new AccessPublisher(view, file, Runnable::run);
+    return new AccessPublisher(view, file, () -> {}, Runnable::run);
   }
 
   @Test
   void ringWithoutProtectionHasNoFile() {
-    start().accept(AccessCatalog.EMPTY);
+    start().published(AccessCatalog.EMPTY);
     assertThat(view.isAccessKnown()).isTrue();
     assertThat(file.path()).doesNotExist();
   }
 
   @Test
   void lastLevelsApplyBeforeJournalIsRead() {
-    start().accept(ENFORCED);
+    start().published(ENFORCED);
     start();
     assertThat(view.access()).isEqualTo(ENFORCED);
     assertThat(view.isAccessKnown()).isFalse();
@@ -52,11 +52,11 @@ class AccessPublisherTest {
 
   @Test
   void damagedJournalDoesNotLowerLevels() {
-    start().accept(ENFORCED);
+    start().published(ENFORCED);
     AccessPublisher publisher = start();
-    publisher.accept(AccessCatalog.EMPTY);
+    publisher.published(AccessCatalog.EMPTY);
     assertThat(view.access().levels()).isEqualTo(ENFORCED.levels());
-    publisher.accept(new AccessCatalog(SecurityLevels.NONE, 8, Map.of()));
+    publisher.published(new AccessCatalog(SecurityLevels.NONE, 8, Map.of()));
     assertThat(view.access().levels()).isEqualTo(SecurityLevels.NONE);
     start();
     assertThat(view.access().levels()).isEqualTo(SecurityLevels.NONE);
@@ -64,11 +64,11 @@ class AccessPublisherTest {
 
   @Test
   void damagedFileRejectsRequestsUntilJournalIsRead() throws IOException {
-    start().accept(ENFORCED);
+    start().published(ENFORCED);
     Files.writeString(file.path(), "damaged");
     AccessPublisher publisher = start();
     assertThat(view.access().levels().access()).isEqualTo(AccessLevel.ENFORCE);
-    publisher.accept(AccessCatalog.EMPTY);
+    publisher.published(AccessCatalog.EMPTY);
     assertThat(view.access()).isEqualTo(AccessCatalog.EMPTY);
   }
 }

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -66,6 +65,15 @@ public final class AccessKeeper
 
   private static final int BYTES_PER_ENTRY = 50;
 
+  /** Receives what the keeper reports, in its turns. */
+  public interface Listener {
+    /** Whether a majority may have changed the catalog without this node. */
+    void behindChanged(boolean isBehind);
+
+    /** The node may use this catalog from now on. */
+    void published(AccessCatalog catalog);
+  }
+
   /**
    * The dependencies of {@link CatalogKeeper}, and others.
    *
@@ -79,8 +87,7 @@ public final class AccessKeeper
       Function<Boolean, Set<NodeId>> lacking,
       BooleanSupplier isDiskFull,
       boolean isJournalWhole,
-      Consumer<Boolean> behind,
-      Consumer<AccessCatalog> published) {}
+      Listener listener) {}
 
   private final HybridClock clock;
   private final LongSupplier writerIds;
@@ -104,8 +111,8 @@ public final class AccessKeeper
             dependencies.self(),
             dependencies.isDiskFull(),
             dependencies.isJournalWhole(),
-            dependencies.behind(),
-            entries -> dependencies.published().accept(entries.catalog())));
+            dependencies.listener()::behindChanged,
+            entries -> dependencies.listener().published(entries.catalog())));
   }
 
   @Override

@@ -15,7 +15,6 @@ import io.gramme.core.model.NodeId;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 
@@ -80,27 +79,33 @@ public final class BucketKeeper
 
   private final String self;
   private final HybridClock clock;
-  private final Consumer<BucketCatalog> stored;
+  private final Listener listener;
 
   BucketKeeper(Dependencies dependencies) {
     this.self = dependencies.self().value();
     this.clock = dependencies.clock();
-    this.stored = dependencies.stored();
+    this.listener = dependencies.listener();
   }
 
-  /**
-   * The dependencies of {@link CatalogKeeper}, and the clock of this node.
-   *
-   * @param stored see {@link CatalogRules#onStored}
-   */
+  /** Receives what the keeper reports, in its turns. */
+  public interface Listener {
+    /** Whether a majority may have changed the catalog without this node. */
+    void behindChanged(boolean isBehind);
+
+    /** See {@link CatalogRules#onStored}. */
+    void stored(BucketCatalog catalog);
+
+    /** The node may use this catalog from now on. */
+    void published(BucketCatalog catalog);
+  }
+
+  /** The dependencies of {@link CatalogKeeper}, and the clock of this node. */
   public record Dependencies(
       NodeId self,
       HybridClock clock,
       BooleanSupplier isDiskFull,
       boolean isJournalWhole,
-      Consumer<Boolean> behind,
-      Consumer<BucketCatalog> stored,
-      Consumer<BucketCatalog> published) {}
+      Listener listener) {}
 
   public static Behavior<CatalogKeeper.Command> create(Dependencies dependencies) {
     return CatalogKeeper.create(
@@ -109,8 +114,8 @@ public final class BucketKeeper
             dependencies.self(),
             dependencies.isDiskFull(),
             dependencies.isJournalWhole(),
-            dependencies.behind(),
-            dependencies.published()));
+            dependencies.listener()::behindChanged,
+            dependencies.listener()::published));
   }
 
   @Override
@@ -159,7 +164,7 @@ public final class BucketKeeper
 
   @Override
   public void onStored(BucketCatalog catalog) {
-    stored.accept(catalog);
+    listener.stored(catalog);
   }
 
   @Override

@@ -18,7 +18,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -39,6 +38,8 @@ import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Subscribe;
 import org.apache.pekko.remote.artery.QuarantinedEvent;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Determines which peers are reachable, and their addresses. It probes the other members of the
@@ -53,10 +54,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
 
   private record ProbesAnswered(Set<NodeId> asked, List<Probed> answers) implements Command {}
 
-  /**
-   * A node has probed this one. The request does not prove the identity of the sender. The actor
-   * therefore probes that node at its known address.
-   */
+  /** A node has probed this one. That proves no identity, so the actor probes it in return. */
   public record ProbeReceived(NodeId asker) implements Command {}
 
   private record AskerProbed(NodeId asker, Optional<Probed> answer) implements Command {}
@@ -72,6 +70,22 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
 
   private record MemberChanged(ClusterEvent.MemberEvent event) implements Command {}
 
+  /** Receives what the actor reports, in its turns. */
+  public interface Listener {
+    /** A peer has appeared, disappeared or moved. */
+    void peersChanged(Peers peers);
+
+    void ownAnswerChanged(ProbeAnswer answer);
+
+    /** The last answer of some peer has changed. These are the answers of all. */
+    void answersChanged(SortedMap<NodeId, ProbeAnswer> answers);
+
+    /** Called once, when the peers had time to detect this node; see {@link ClusterWait}. */
+    void nodeIsReady();
+
+    void restartActorSystem();
+  }
+
   /**
    * The dependencies of the actor.
    *
@@ -85,13 +99,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
    * @param formats the current formats of this node
    * @param probeEvery the shortest interval of probes; see {@link ProbePace}
    * @param clock measures the silence of peers; this actor gives it its ticks
-   * @param subscriber receives the peers when one appears, disappears or moves
-   * @param self receives this node's own answer to probes when it changes
-   * @param lastAnswers receives the last answer of each peer when one changes
    * @param isNewRing whether the ring was created since this node started
-   * @param ready runs once, when there is a ring, all reachable peers had time to detect this node,
-   *     and the {@link ClusterWait} is over
-   * @param restart restarts the actor system
    */
   public record Dependencies(
       Bootstrap.Self bootstrapSelf,
@@ -103,16 +111,12 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
       Supplier<FormatVersions> formats,
       Duration probeEvery,
       RunningClock clock,
-      Consumer<Peers> subscriber,
-      Consumer<ProbeAnswer> self,
-      Consumer<SortedMap<NodeId, ProbeAnswer>> lastAnswers,
       BooleanSupplier isNewRing,
-      Runnable ready,
-      Runnable restart) {}
+      Listener listener) {}
 
-  /**
-   * The first round announces this node to its peers. The second receives answers that include it.
-   */
+  private static final Logger LOG = LoggerFactory.getLogger(PeerMonitor.class);
+
+  /** The first round announces this node. The second receives answers that include it. */
   private static final int ROUNDS_BEFORE_READY = 2;
 
   private final Dependencies dependencies;
@@ -149,7 +153,6 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
   private PeerMonitor(
       ActorContext<Command> context, TimerScheduler<Command> timers, Dependencies dependencies) {
     super(context);
-    context.setLoggerName(PeerMonitor.class);
     this.dependencies = dependencies;
     // Otherwise all nodes that start together would probe the same peers at once.
     this.turn = dependencies.bootstrapSelf().self().hashCode();
@@ -176,7 +179,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
     timers.startTimerWithFixedDelay(new PublishDue(), Duration.ZERO, RunningClock.TICK_EVERY);
     context.getSelf().tell(new ProbesDue());
     publishedAnswer = answer();
-    dependencies.self().accept(publishedAnswer);
+    dependencies.listener().ownAnswerChanged(publishedAnswer);
   }
 
   @Override
@@ -294,7 +297,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
     if (++rounds < ROUNDS_BEFORE_READY || !isAccepted) return;
     if (!clusterWait.isOver(results, bootstrap, awaited())) return;
     isReady = true;
-    dependencies.ready().run();
+    dependencies.listener().nodeIsReady();
   }
 
   /** A member of a new ring can receive it by gossip, which does not say that it is new. */
@@ -360,12 +363,9 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
   }
 
   private void endQuarantine(ProbeAnswer peer) {
-    getContext()
-        .getLog()
-        .warn(
-            "Pekko has quarantined node {}, which still runs. Restarting the actor system",
-            peer.id());
-    dependencies.restart().run();
+    LOG.warn(
+        "Pekko has quarantined node {}, which still runs. Restarting the actor system", peer.id());
+    dependencies.listener().restartActorSystem();
   }
 
   private Behavior<Command> onMemberChanged(MemberChanged message) {
@@ -423,14 +423,14 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
     peerTable = peerTable.after(reports, now());
     Peers now = suspicions.mark(peerTable.peers(reports, now()), now());
     if (!now.equals(published)) {
-      getContext().getLog().info("Peers: {}", now.changesSince(published));
+      LOG.info("Peers: {}", now.changesSince(published));
       published = now;
-      dependencies.subscriber().accept(now);
+      dependencies.listener().peersChanged(now);
     }
     ProbeAnswer answer = answer();
     if (!answer.equals(publishedAnswer)) {
       publishedAnswer = answer;
-      dependencies.self().accept(answer);
+      dependencies.listener().ownAnswerChanged(answer);
     }
   }
 
@@ -458,10 +458,10 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
   }
 
   private void update(PeerTable next) {
-    for (String message : peerTable.newRefusals(next)) getContext().getLog().warn("{}", message);
+    for (String message : peerTable.newRefusals(next)) LOG.warn("{}", message);
     boolean isChanged = !next.lastAnswers().equals(peerTable.lastAnswers());
     peerTable = next;
-    if (isChanged) dependencies.lastAnswers().accept(peerTable.lastAnswers());
+    if (isChanged) dependencies.listener().answersChanged(peerTable.lastAnswers());
   }
 
   private void apply(Step<Bootstrap, Bootstrap.Effect> step) {
@@ -481,11 +481,9 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
 
   @Override
   public void restartActorSystem() {
-    getContext()
-        .getLog()
-        .warn(
-            "Restarting the actor system to join the largest Pekko cluster of this ring: this node"
-                + " is in another cluster, or an earlier start still has its address");
-    dependencies.restart().run();
+    LOG.warn(
+        "Restarting the actor system to join the largest Pekko cluster of this ring: this node"
+            + " is in another cluster, or an earlier start still has its address");
+    dependencies.listener().restartActorSystem();
   }
 }

@@ -150,7 +150,7 @@ final class Commits {
         state,
         delta,
         now -> {
-          dependencies.delta().accept(delta);
+          dependencies.listener().changeMade(delta);
           reply.accept("");
         },
         error -> self.objection(error).ifPresent(reply));

@@ -176,7 +176,7 @@ final class IdentityChecks {
 
   private void publishRejected() {
     List<NodeDescriptor> running = rejected.running();
-    dependencies.rejected().accept(running);
+    dependencies.listener().rejectedChanged(running);
     if (running.isEmpty() || isProbingRejected) return;
     isProbingRejected = true;
     context.scheduleOnce(PROBE_REJECTED_EVERY, context.getSelf(), new RejectedDue());

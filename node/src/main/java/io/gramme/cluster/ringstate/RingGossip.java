@@ -18,10 +18,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -112,6 +110,20 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
 
   private record GossipDue() implements Command {}
 
+  /** Receives what the actor reports, in its turns. */
+  public interface Listener {
+    /** The nodes to probe have changed. */
+    void endpointsChanged(PeerEndpoints endpoints);
+
+    void statusChanged(MembershipStatus status);
+
+    /** A peer has accepted this node. */
+    void accepted(IntroductionReply reply);
+
+    /** This node must restart with a start count above a known one. Called repeatedly. */
+    void exceedStart(long knownStart);
+  }
+
   /**
    * The dependencies of the actor.
    *
@@ -121,10 +133,6 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
    * @param report returns the stored bytes and free space of this node
    * @param random returns a random number from 0, below its argument
    * @param keeper stores the ring state of this node
-   * @param endpoints receives the nodes to probe when they change
-   * @param membershipStatus receives the status of this node when it changes
-   * @param accepted receives the reply of each peer that accepts this node
-   * @param exceedStart restarts this node with a start count above its argument; called repeatedly
    */
   public record Dependencies(
       NodeDescriptor self,
@@ -133,10 +141,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
       Supplier<CompletionStage<StorageReport>> report,
       IntUnaryOperator random,
       ActorRef<RingProtocol.Command> keeper,
-      Consumer<PeerEndpoints> endpoints,
-      Consumer<MembershipStatus> membershipStatus,
-      Consumer<IntroductionReply> accepted,
-      LongConsumer exceedStart) {
+      Listener listener) {
 
     public Dependencies {
       seeds = List.copyOf(seeds);
@@ -304,7 +309,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
 
   private Behavior<Command> onIntroduced(Introduced message) {
     boolean isAccepted = message.reply().objection().isEmpty();
-    if (isAccepted) dependencies.accepted().accept(message.reply());
+    if (isAccepted) dependencies.listener().accepted(message.reply());
     gossipSender.onIntroductionReply(message.reply(), state);
     return update();
   }
@@ -314,7 +319,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
     if (!wasAccepted)
       rules
           .startToExceed(state, gossipSender.acceptance(), hosts)
-          .ifPresent(dependencies.exceedStart());
+          .ifPresent(dependencies.listener()::exceedStart);
     storeSupport();
     new IdentityProposal(dependencies.self(), endpoints, ++turns)
         .after(answers)
@@ -368,12 +373,12 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
       if (status.kind() != membershipStatus.kind() || logged.size() == MAX_LOGGED) logged.clear();
       if (logged.add(status))
         getContext().getLog().info("Membership status: {} {}", status.kind(), status.message());
-      dependencies.membershipStatus().accept(status);
+      dependencies.listener().statusChanged(status);
     }
     membershipStatus = status;
     gossipSender.pause(status.kind() == MembershipStatus.Kind.REFUSED);
     PeerEndpoints current = rules.endpoints(trustedState(), gossipSender.acceptance(), hosts);
-    if (!current.equals(endpoints)) dependencies.endpoints().accept(current);
+    if (!current.equals(endpoints)) dependencies.listener().endpointsChanged(current);
     endpoints = current;
     // Until its journal is read, a node that has left looks like a new one, and would ask to join.
     if (isStateRead) seedTasks.update(trustedState(), peers);

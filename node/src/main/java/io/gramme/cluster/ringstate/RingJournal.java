@@ -64,7 +64,7 @@ final class RingJournal {
         state,
         delta,
         now -> {
-          dependencies.delta().accept(delta);
+          dependencies.listener().changeMade(delta);
           replyTo.tell(outcome.apply(now));
         },
         reason -> replyTo.tell(new NotStored(reason)));
@@ -116,10 +116,10 @@ final class RingJournal {
   }
 
   void publish(RingState state) {
-    dependencies.state().accept(state);
+    dependencies.listener().stateChanged(state);
     if (state.ring().equals(published)) return;
     published = state.ring();
-    published.ifPresent(dependencies.ring());
+    published.ifPresent(dependencies.listener()::ringChanged);
   }
 
   void onNotStored(JournalError reason) {

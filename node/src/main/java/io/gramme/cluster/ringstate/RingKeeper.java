@@ -77,6 +77,21 @@ public final class RingKeeper
    */
   record MergeDelta(RingDelta delta, Consumer<RingState> whenMerged) implements Command {}
 
+  /** Receives what the actor reports, in its turns. */
+  public interface Listener {
+    /** The ring state was read from disk or has changed. */
+    void stateChanged(RingState state);
+
+    /** The current ring or its transfer marks have changed. It follows {@link #stateChanged}. */
+    void ringChanged(Ring ring);
+
+    /** This node has made a change that all peers need. It follows {@link #stateChanged}. */
+    void changeMade(RingDelta delta);
+
+    /** These are the running processes that this node has rejected for their id. */
+    void rejectedChanged(List<NodeDescriptor> processes);
+  }
+
   /**
    * The dependencies of the actor.
    *
@@ -85,10 +100,6 @@ public final class RingKeeper
    * @param report returns the stored bytes and free space of this node
    * @param wallMillis milliseconds since 1970
    * @param isDiskFull whether too little space is left for the journal
-   * @param ring receives the current ring when it or its transfer marks change
-   * @param state receives the ring state after recovery and after each change
-   * @param delta receives each change that this node made, after {@code state}; all peers need it
-   * @param rejected receives the running processes that this node has rejected for their id
    * @param syncMarks returns the highest known sync mark of a data directory
    */
   public record Dependencies(
@@ -97,11 +108,8 @@ public final class RingKeeper
       Supplier<CompletionStage<StorageReport>> report,
       LongSupplier wallMillis,
       BooleanSupplier isDiskFull,
-      Consumer<Ring> ring,
-      Consumer<RingState> state,
-      Consumer<RingDelta> delta,
-      Consumer<List<NodeDescriptor>> rejected,
-      ToLongFunction<String> syncMarks) {}
+      ToLongFunction<String> syncMarks,
+      Listener listener) {}
 
   private static final int SNAPSHOT_EVERY = 100;
 
@@ -288,7 +296,7 @@ public final class RingKeeper
 
   private Effect<EncodedRingDelta, RingState> onPublishMark(RingState state, PublishMark marks) {
     RingDelta delta = rules.mark(state, marks.of(), marks.partition(), marks.mark()).delta();
-    return journal.merge(state, delta, now -> dependencies.delta().accept(delta));
+    return journal.merge(state, delta, now -> dependencies.listener().changeMade(delta));
   }
 
   private Effect<EncodedRingDelta, RingState> onIntroduce(RingState state, Introduce introduce) {

@@ -105,7 +105,7 @@ public final class BackupService implements Backups {
 
   /** The disk of the backups can be slow or hang, and the node must start without it. */
   private void watch(BackupRepository repository) {
-    view.publishNewestBackup(Instant.MIN);
+    view.reports().publishNewestBackup(Instant.MIN);
     watcher.scheduleWithFixedDelay(
         () -> publishNewest(repository),
         0,
@@ -132,10 +132,11 @@ public final class BackupService implements Backups {
     try {
       Instant now = Instant.ofEpochMilli(view.nowMillis());
       searched = view.state().identity();
-      view.publishNewestBackup(repository.newestComplete(searched, now).orElse(Instant.MIN));
+      view.reports()
+          .publishNewestBackup(repository.newestComplete(searched, now).orElse(Instant.MIN));
       isUnreadable = false;
     } catch (StorageFailedException | UncheckedIOException e) {
-      view.publishNewestBackup(Instant.MIN);
+      view.reports().publishNewestBackup(Instant.MIN);
       if (!isUnreadable) LOG.warn("The backups cannot be read: {}", e.getMessage());
       isUnreadable = true;
     }

@@ -64,10 +64,10 @@ record BackgroundMetrics(NodeView view, long nowMillis, Duration uptime) {
     all.add(MetricSample.of(Metric.ANTI_ENTROPY_RUNNING, now.running()));
     addPairs(all, now.pairs());
     all.add(MetricSample.of(Metric.PARTITIONS_UNVERIFIED, now.unverified().size()));
-    int withoutVote = view.withoutVote().map(Set::size).orElse(0);
+    int withoutVote = view.reports().withoutVote().map(Set::size).orElse(0);
     all.add(MetricSample.of(Metric.PARTITIONS_WITHOUT_VOTE, withoutVote));
     all.add(MetricSample.of(Metric.FULL_REPAIRS_PENDING, now.pendingRepairs().size()));
-    TombstonesView tombstones = view.tombstones();
+    TombstonesView tombstones = view.reports().tombstones();
     double age = tombstones.count() == 0 ? 0 : secondsSince(tombstones.oldestMillis());
     all.add(MetricSample.of(Metric.TOMBSTONES, tombstones.count()));
     all.add(MetricSample.of(Metric.TOMBSTONE_OLDEST_SECONDS, age));
@@ -97,7 +97,7 @@ record BackgroundMetrics(NodeView view, long nowMillis, Duration uptime) {
 
   /** The metrics of transfers. */
   List<MetricSample> transfers() {
-    TransfersView now = view.transfers();
+    TransfersView now = view.reports().transfers();
     List<MetricSample> all = new ArrayList<>();
     for (Phase phase : Phase.values()) {
       long count = now.incoming().stream().filter(each -> each.phase() == phase).count();
@@ -120,7 +120,7 @@ record BackgroundMetrics(NodeView view, long nowMillis, Duration uptime) {
   /** The metrics of admission control; none before its first report. */
   List<MetricSample> admission() {
     List<MetricSample> all = new ArrayList<>();
-    view.admission().ifPresent(now -> addAdmission(all, now));
+    view.reports().admission().ifPresent(now -> addAdmission(all, now));
     return all;
   }
 

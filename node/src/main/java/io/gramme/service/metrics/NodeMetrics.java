@@ -104,7 +104,7 @@ public final class NodeMetrics implements MetricSource {
     all.addAll(lateMembers());
     all.addAll(clock(view.time()));
     view.tls().ifPresent(tls -> all.add(expiry(tls.certificates())));
-    view.newestBackup().ifPresent(begin -> all.add(backupAge(begin)));
+    view.reports().newestBackup().ifPresent(begin -> all.add(backupAge(begin)));
     all.addAll(ProcessMetrics.OWN.now());
     all.add(new MetricSample(Metric.BUILD, BuildVersion.OURS.number(), 1));
     all.add(MetricSample.of(Metric.UPTIME_SECONDS, uptime.toSeconds()));

@@ -74,7 +74,7 @@ public final class FailingPartitions {
         reachable,
         rejectsWrites.getAsBoolean() ? Set.of(self) : Set.of(),
         Map.of(self, view.antiEntropy().unverified()),
-        Map.of(self, view.withoutVote().orElse(Set.of())));
+        Map.of(self, view.reports().withoutVote().orElse(Set.of())));
   }
 
   private static Map<RequestFailure, Integer> forecast(Situation now) {

@@ -128,8 +128,9 @@ public final class NodeReport {
     Set<String> current = new HashSet<>();
     if (!sources.admin().readiness().isReady()) current.add(NOT_READY);
     if (!sources.view().antiEntropy().unverified().isEmpty()) current.add(UNVERIFIED);
-    if (!sources.view().withoutVote().orElse(Set.of()).isEmpty()) current.add(WITHOUT_VOTE);
-    for (Incoming each : sources.view().transfers().incoming())
+    if (!sources.view().reports().withoutVote().orElse(Set.of()).isEmpty())
+      current.add(WITHOUT_VOTE);
+    for (Incoming each : sources.view().reports().transfers().incoming())
       if (!each.lastError().isEmpty()) current.add(FAILING + each.partition());
     for (String peer : unreachable()) current.add(UNREACHABLE + peer);
     for (NodeId peer : sources.view().peers().reachable()) current.add(REACHABLE + peer);
@@ -196,6 +197,7 @@ public final class NodeReport {
   private Optional<Long> newestBackupMillis() {
     return sources
         .view()
+        .reports()
         .newestBackup()
         .filter(it -> !it.equals(Instant.MIN))
         .map(Instant::toEpochMilli);
@@ -220,14 +222,14 @@ public final class NodeReport {
     return new MemberReport(
         sources.admin().readiness().isReady(),
         conditions.since(NOT_READY),
-        view.waitingFor(),
+        view.reports().waitingFor(),
         !view.isStateRead(),
         unreachable(),
         view.lateness().lasting().entrySet().stream()
             .collect(Collectors.toMap(it -> it.getKey().value(), it -> name(it.getValue()))),
         backlogSeconds(),
         sources.stats().refusedCommands().lastHour(nanos),
-        view.rejected().stream()
+        view.reports().rejected().stream()
             .map(it -> new RejectedProcess(it.id().value(), it.http()))
             .toList(),
         sources.stats().failingKeys().repeated().stream().map(NodeReport::failingKey).toList(),
@@ -235,12 +237,12 @@ public final class NodeReport {
         figures(now, nanos),
         space,
         hints(view.hints()),
-        transfers(view.transfers()),
+        transfers(view.reports().transfers()),
         now.partitionBytes(),
         backup(now),
         sources.backups().currentImport(),
         unverified(),
-        view.withoutVote().map(this::missingVotes),
+        view.reports().withoutVote().map(this::missingVotes),
         BucketQuorums.raisedBuckets(view.antiEntropy().raised()),
         damageMillis,
         lostDataMillis,
@@ -322,7 +324,7 @@ public final class NodeReport {
     double period = Math.max(1, Math.min(MINUTE_SECONDS, uptime));
     Latency.Summary reads = sources.stats().reads().lastMinute(nanos);
     Latency.Summary writes = sources.stats().writes().lastMinute(nanos);
-    ProtobufPort protobuf = sources.view().protobufPort();
+    ProtobufPort protobuf = sources.view().reports().protobufPort();
     Runtime runtime = Runtime.getRuntime();
     return new MemberFigures(
         Optional.of(uptime),
@@ -339,11 +341,11 @@ public final class NodeReport {
         Optional.of(runtime.availableProcessors()),
         process.cpuPercent(),
         Optional.of(BuildVersion.OURS.commit()),
-        Optional.of(sources.view().newestBackup().isPresent()),
+        Optional.of(sources.view().reports().newestBackup().isPresent()),
         newestBackupMillis(),
         Optional.of(protobuf.number()),
         Optional.of(protobuf.connections().getAsInt()),
-        sources.view().redisPort(),
+        sources.view().reports().redisPort(),
         indexBuild());
   }
 

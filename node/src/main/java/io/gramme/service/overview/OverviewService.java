@@ -156,7 +156,8 @@ public final class OverviewService implements Overview {
     int clusterSize = admin.self().cluster().clusterSize().orElse(0);
     return new SettledCheck(self, ring, maxReplicas, replies, clusterSize)
         .reasons(
-            unverified, catalog.hasConsistentTypes() ? view.withoutVote() : Optional.of(Set.of()));
+            unverified,
+            catalog.hasConsistentTypes() ? view.reports().withoutVote() : Optional.of(Set.of()));
   }
 
   /**

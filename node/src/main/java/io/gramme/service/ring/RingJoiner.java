@@ -30,7 +30,7 @@ record RingJoiner(
                 return AdminResult.refused(refused.message());
               if (reply instanceof SeedClient.NoAnswer)
                 return new AdminResult.NoAnswer("the node at " + seed);
-              view.publishWaitingFor(staged(seed) + ", and not committed yet");
+              view.reports().publishWaitingFor(staged(seed) + ", and not committed yet");
               return new AdminResult.Done(
                   new Confirmation(staged(seed) + "; " + RingAdminService.NEXT));
             });

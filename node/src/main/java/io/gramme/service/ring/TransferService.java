@@ -25,7 +25,7 @@ public record TransferService(
 
   @Override
   public TransferStatus status() {
-    return view.transfers().document();
+    return view.reports().transfers().document();
   }
 
   @Override

@@ -31,9 +31,9 @@ record AntiEntropyReport(NodeView view, Collection<String> repairReasons) {
         repairReasons.stream().distinct().toList(),
         List.copyOf(now.unverified()),
         now.totals(),
-        tombstones(view.tombstones()),
+        tombstones(view.reports().tombstones()),
         now.pairs().stream().map(AntiEntropyReport::pair).toList(),
-        view.admission().map(AntiEntropyReport::admission));
+        view.reports().admission().map(AntiEntropyReport::admission));
   }
 
   private static Tombstones tombstones(TombstonesView now) {

@@ -170,7 +170,9 @@ public final class NodeAdmin implements Admin {
     MembershipStatus membershipStatus = view.membershipStatus();
     if (membershipStatus.kind() != MembershipStatus.Kind.NO_RING || !view.isStateRead())
       return membershipStatus.message();
-    return view.waitingFor().isEmpty() ? membershipStatus.message() : view.waitingFor();
+    return view.reports().waitingFor().isEmpty()
+        ? membershipStatus.message()
+        : view.reports().waitingFor();
   }
 
   @Override
@@ -202,7 +204,7 @@ public final class NodeAdmin implements Admin {
     all.put("gramme_hints", view.hints().hints());
     all.put("gramme_hint_bytes", view.hints().bytes());
     put(all, Metric.RANGES_PENDING_REPAIR, view.hints().pendingRanges());
-    all.put("gramme_tombstones", view.tombstones().count());
+    all.put("gramme_tombstones", view.reports().tombstones().count());
     all.put(
         "ring_members",
         view.ring().map(ring -> RingReport.ids(ring.version())).orElseGet(List::of));
@@ -371,7 +373,7 @@ public final class NodeAdmin implements Admin {
         Optional.of(System.currentTimeMillis()),
         view.time().jumpMillis(),
         Optional.empty(),
-        Optional.of(view.protobufPort().number()),
+        Optional.of(view.reports().protobufPort().number()),
         Optional.empty());
   }
 

@@ -349,8 +349,15 @@ class AccessKeeperTest {
                 this::lacking,
                 () -> false,
                 isJournalWhole,
-                isBehind -> {},
-                published::add)));
+                new AccessKeeper.Listener() {
+                  @Override
+                  public void behindChanged(boolean isBehind) {}
+
+                  @Override
+                  public void published(AccessCatalog now) {
+                    published.add(now);
+                  }
+                })));
   }
 
   private Set<NodeId> lacking(boolean isInUse) {

@@ -4,6 +4,7 @@ import static io.gramme.cluster.ringstate.Nodes.ANN;
 import static io.gramme.cluster.ringstate.Nodes.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.cluster.SilentListeners;
 import io.gramme.cluster.buckets.BucketCatalog.Entry;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.catalog.CatalogKeeper;
@@ -77,9 +78,12 @@ class LargeCatalogTest {
                       clock,
                       () -> false,
                       true,
-                      isBehind -> {},
-                      stored -> {},
-                      now -> catalog = now)),
+                      new SilentListeners.OfBucketKeeper() {
+                        @Override
+                        public void published(BucketCatalog now) {
+                          catalog = now;
+                        }
+                      })),
               BucketKeeper.PATH);
       keeper.tell(new CatalogKeeper.RingKnown(Set.of()));
     }

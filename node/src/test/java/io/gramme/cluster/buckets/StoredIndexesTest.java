@@ -2,6 +2,7 @@ package io.gramme.cluster.buckets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.cluster.SilentListeners;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.catalog.CatalogKeeper;
 import io.gramme.cluster.catalog.CatalogRules;
@@ -112,9 +113,7 @@ class StoredIndexesTest {
                 new HybridClock(() -> ++millis, 0),
                 () -> false,
                 true,
-                behind -> {},
-                stored -> {},
-                published -> {}));
+                new SilentListeners.OfBucketKeeper()));
     var change =
         new BucketKeeper.Change(
             BUCKET,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
+import io.gramme.cluster.SilentListeners;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.RingIdentity;
@@ -122,11 +123,12 @@ class PeerMonitorTest {
         () -> FormatVersions.OURS,
         ages,
         clock,
-        peers -> {},
-        hasBegun::complete,
-        lastAnswers -> {},
         () -> false,
-        () -> {},
-        () -> {});
+        new SilentListeners.OfPeerMonitor() {
+          @Override
+          public void ownAnswerChanged(ProbeAnswer now) {
+            hasBegun.complete(now);
+          }
+        });
   }
 }

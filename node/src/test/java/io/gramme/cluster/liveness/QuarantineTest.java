@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
+import io.gramme.cluster.SilentListeners;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.RingIdentity;
@@ -121,12 +122,13 @@ class QuarantineTest {
         () -> FormatVersions.OURS,
         Duration.ofMillis(50),
         new RunningClock(System::nanoTime),
-        peers -> {},
-        self -> {},
-        lastAnswers -> {},
         () -> false,
-        () -> {},
-        restarts::incrementAndGet);
+        new SilentListeners.OfPeerMonitor() {
+          @Override
+          public void restartActorSystem() {
+            restarts.incrementAndGet();
+          }
+        });
   }
 
   private static ActorTestKit member(NodeId id, int port) {

@@ -6,6 +6,7 @@ import static io.gramme.cluster.ringstate.Nodes.descriptor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.gramme.cluster.SilentListeners;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.buckets.BucketKeeper;
@@ -194,9 +195,12 @@ class JournalDamageTest {
                       new HybridClock(System::currentTimeMillis, 1_000),
                       () -> false,
                       true,
-                      isBehind -> {},
-                      stored -> {},
-                      now -> catalog = Optional.of(now))));
+                      new SilentListeners.OfBucketKeeper() {
+                        @Override
+                        public void published(BucketCatalog now) {
+                          catalog = Optional.of(now);
+                        }
+                      })));
       buckets.tell(new CatalogKeeper.RingKnown(Set.of()));
       ring =
           kit.spawn(
@@ -208,11 +212,13 @@ class JournalDamageTest {
                       () -> CompletableFuture.completedFuture(StorageReport.NONE),
                       System::currentTimeMillis,
                       () -> false,
-                      now -> {},
-                      now -> state = Optional.of(now),
-                      delta -> {},
-                      rejected -> {},
-                      directory -> 0)));
+                      directory -> 0,
+                      new SilentListeners.OfRingKeeper() {
+                        @Override
+                        public void stateChanged(RingState now) {
+                          state = Optional.of(now);
+                        }
+                      })));
     }
 
     void createRing() {

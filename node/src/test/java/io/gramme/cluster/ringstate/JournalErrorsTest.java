@@ -7,6 +7,7 @@ import static io.gramme.cluster.ringstate.Nodes.descriptor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.gramme.cluster.SilentListeners;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.buckets.BucketKeeper;
@@ -191,9 +192,12 @@ class JournalErrorsTest {
                     clock,
                     isDiskFull::get,
                     true,
-                    isBehind -> {},
-                    stored -> {},
-                    catalogs::add)));
+                    new SilentListeners.OfBucketKeeper() {
+                      @Override
+                      public void published(BucketCatalog now) {
+                        catalogs.add(now);
+                      }
+                    })));
     keeper.tell(new CatalogKeeper.RingKnown(Set.of()));
     return keeper;
   }
@@ -207,10 +211,7 @@ class JournalErrorsTest {
                 () -> CompletableFuture.completedFuture(StorageReport.NONE),
                 () -> 1_000,
                 isDiskFull::get,
-                ring -> {},
-                state -> {},
-                delta -> {},
-                rejected -> {},
-                directory -> 0)));
+                directory -> 0,
+                new SilentListeners.OfRingKeeper())));
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.gramme.cluster.SilentListeners;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.buckets.BucketKeeper;
@@ -262,9 +263,17 @@ class KeepersTest {
                 clock,
                 () -> false,
                 isJournalWhole,
-                isBehind -> {},
-                stored::add,
-                catalogs::add)));
+                new SilentListeners.OfBucketKeeper() {
+                  @Override
+                  public void stored(BucketCatalog now) {
+                    stored.add(now);
+                  }
+
+                  @Override
+                  public void published(BucketCatalog now) {
+                    catalogs.add(now);
+                  }
+                })));
   }
 
   private static <T> T next(BlockingQueue<T> published) {

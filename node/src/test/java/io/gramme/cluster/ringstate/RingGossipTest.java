@@ -9,6 +9,7 @@ import static io.gramme.cluster.ringstate.Nodes.founded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.gramme.cluster.SilentListeners;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.PeerEndpoints;
 import io.gramme.cluster.liveness.Peers;
@@ -283,10 +284,27 @@ class RingGossipTest {
                 () -> CompletableFuture.completedFuture(StorageReport.NONE),
                 bound -> 0,
                 keeper.getRef(),
-                endpoints::add,
-                statuses::add,
-                reply -> earlierStarts.add(reply.earlierStart()),
-                startsToExceed::add)));
+                new SilentListeners.OfRingGossip() {
+                  @Override
+                  public void endpointsChanged(PeerEndpoints now) {
+                    endpoints.add(now);
+                  }
+
+                  @Override
+                  public void statusChanged(MembershipStatus now) {
+                    statuses.add(now);
+                  }
+
+                  @Override
+                  public void accepted(IntroductionReply reply) {
+                    earlierStarts.add(reply.earlierStart());
+                  }
+
+                  @Override
+                  public void exceedStart(long now) {
+                    startsToExceed.add(now);
+                  }
+                })));
   }
 
   private static <T> Behavior<T> forwarding(ActorRef<T> to) {

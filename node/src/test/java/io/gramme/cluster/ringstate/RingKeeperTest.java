@@ -10,6 +10,7 @@ import static io.gramme.cluster.ringstate.Nodes.first;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.gramme.cluster.SilentListeners;
 import io.gramme.cluster.liveness.FormatVersions;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.ProbeAnswer;
@@ -398,11 +399,28 @@ class RingKeeperTest {
                 () -> CompletableFuture.completedFuture(StorageReport.NONE),
                 () -> 1_000,
                 () -> false,
-                rings::add,
-                states::add,
-                delta::add,
-                rejected::set,
-                directory -> 0)));
+                directory -> 0,
+                new SilentListeners.OfRingKeeper() {
+                  @Override
+                  public void ringChanged(Ring now) {
+                    rings.add(now);
+                  }
+
+                  @Override
+                  public void stateChanged(RingState now) {
+                    states.add(now);
+                  }
+
+                  @Override
+                  public void changeMade(RingDelta now) {
+                    delta.add(now);
+                  }
+
+                  @Override
+                  public void rejectedChanged(List<NodeDescriptor> now) {
+                    rejected.set(now);
+                  }
+                })));
   }
 
   private static com.typesafe.config.Config config() {

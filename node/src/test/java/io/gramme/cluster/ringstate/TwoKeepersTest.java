@@ -7,6 +7,7 @@ import static io.gramme.cluster.ringstate.Nodes.descriptor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.gramme.cluster.SilentListeners;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.PeerEndpoints;
 import io.gramme.cluster.liveness.Peers;
@@ -208,11 +209,18 @@ class TwoKeepersTest {
                       this::report,
                       () -> 1_000,
                       () -> false,
-                      ring -> {},
-                      this::onStateChanged,
-                      delta -> sendToGossip(new RingGossip.Broadcast(delta)),
-                      rejected -> {},
-                      directory -> 0)),
+                      directory -> 0,
+                      new SilentListeners.OfRingKeeper() {
+                        @Override
+                        public void stateChanged(RingState now) {
+                          onStateChanged(now);
+                        }
+
+                        @Override
+                        public void changeMade(RingDelta delta) {
+                          sendToGossip(new RingGossip.Broadcast(delta));
+                        }
+                      })),
               RingKeeper.PATH);
       gossip.complete(
           kit.spawn(
@@ -224,10 +232,12 @@ class TwoKeepersTest {
                       this::report,
                       bound -> 0,
                       keeper,
-                      changed -> endpoints = changed,
-                      membershipStatus -> {},
-                      earlierStart -> {},
-                      knownStart -> {})),
+                      new SilentListeners.OfRingGossip() {
+                        @Override
+                        public void endpointsChanged(PeerEndpoints changed) {
+                          endpoints = changed;
+                        }
+                      })),
               RingGossip.PATH));
     }
 

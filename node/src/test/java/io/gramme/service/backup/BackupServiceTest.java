@@ -50,7 +50,7 @@ class BackupServiceTest {
   @Test
   void refusesBackupWithoutDirectory() {
     BackupService service = service(List.of(), Long.MAX_VALUE);
-    assertThat(view.newestBackup()).isEmpty();
+    assertThat(view.reports().newestBackup()).isEmpty();
     assertThat(service.begin(1, Optional.empty())).isInstanceOf(AdminResult.Refused.class);
     assertThat(service.withFolder()).isEqualTo(BackupState.NONE);
   }
@@ -60,7 +60,7 @@ class BackupServiceTest {
     try (DataDirectory directory = open(scratch.resolve("data"), EngineChoice.AUTO);
         DataDirectory hints = open(scratch.resolve("data/hints"), EngineChoice.AUTO)) {
       BackupService service = service(what(directory, hints), Long.MAX_VALUE);
-      await().until(() -> view.newestBackup().equals(Optional.of(Instant.MIN)));
+      await().until(() -> view.reports().newestBackup().equals(Optional.of(Instant.MIN)));
       assertThat(service.begin(Backups.KEEP_ALL, Optional.empty()))
           .isInstanceOf(AdminResult.Done.class);
       await().until(() -> !service.current().state().equals(State.RUNNING));
@@ -74,7 +74,8 @@ class BackupServiceTest {
       assertThat(state.backups()).isEqualTo(List.of(file.getFileName().toString()));
       BackupManifest manifest = BackupManifest.read(file);
       assertThat(manifest.origin().node()).isEqualTo(ANN);
-      assertThat(view.newestBackup()).contains(Instant.ofEpochMilli(manifest.takenMillis()));
+      assertThat(view.reports().newestBackup())
+          .contains(Instant.ofEpochMilli(manifest.takenMillis()));
     }
   }
 
@@ -165,7 +166,7 @@ class BackupServiceTest {
   }
 
   private void awaitNewest(Instant begin) {
-    await().untilAsserted(() -> assertThat(view.newestBackup()).contains(begin));
+    await().untilAsserted(() -> assertThat(view.reports().newestBackup()).contains(begin));
   }
 
   @Test
@@ -180,7 +181,7 @@ class BackupServiceTest {
       await().until(() -> service.current().state().equals(State.FAILED));
       assertThat(service.withFolder().backups()).isEmpty();
       assertThat(service.current().error()).isPresent();
-      assertThat(view.newestBackup()).contains(Instant.MIN);
+      assertThat(view.reports().newestBackup()).contains(Instant.MIN);
     }
   }
 

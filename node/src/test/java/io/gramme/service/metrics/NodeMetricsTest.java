@@ -217,7 +217,7 @@ class NodeMetricsTest {
             AntiEntropyView.NONE.raised(),
             FilledReplicas.UNKNOWN,
             AntiEntropyView.NONE.totals()));
-    view.publishTombstones(new TombstonesView(7, now - 20_000, 2, ""));
+    view.reports().publishTombstones(new TombstonesView(7, now - 20_000, 2, ""));
     assertThat(value(Metric.ANTI_ENTROPY_PAIRS, "agreed")).isEqualTo(2);
     assertThat(value(Metric.ANTI_ENTROPY_PAIRS, "not_yet")).isEqualTo(1);
     assertThat(value(Metric.ANTI_ENTROPY_AGREEMENT_AGE_SECONDS, "oldest"))
@@ -234,8 +234,9 @@ class NodeMetricsTest {
     var fetching =
         new TransfersView.Incoming(
             3, List.of(BOB), ANN, TransfersView.Phase.FETCHING, 1, 2, 500, 40, "bob is away");
-    view.publishTransfers(
-        new TransfersView(true, List.of(fetching), new TransferStatus.Outgoing(1, 2, 9, "")));
+    view.reports()
+        .publishTransfers(
+            new TransfersView(true, List.of(fetching), new TransferStatus.Outgoing(1, 2, 9, "")));
     assertThat(value(Metric.TRANSFERS, "fetching")).isEqualTo(1);
     assertThat(value(Metric.TRANSFERS, "complete")).isZero();
     assertThat(value(Metric.TRANSFERS_FAILING)).isEqualTo(1);
@@ -282,9 +283,9 @@ class NodeMetricsTest {
 
   @Test
   void returnsAgeOfTheNewestBackup() {
-    view.publishNewestBackup(Instant.MIN);
+    view.reports().publishNewestBackup(Instant.MIN);
     assertThat(value(Metric.BACKUP_AGE_SECONDS)).isInfinite();
-    view.publishNewestBackup(Instant.now().minusSeconds(60));
+    view.reports().publishNewestBackup(Instant.now().minusSeconds(60));
     assertThat(value(Metric.BACKUP_AGE_SECONDS)).isBetween(60.0, 3_600.0);
   }
 

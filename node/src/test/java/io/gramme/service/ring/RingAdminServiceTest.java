@@ -241,7 +241,7 @@ class RingAdminServiceTest {
         .asString()
         .startsWith("node ann is staged to join the ring of bob:8098; next");
     assertThat(others.requests).containsExactly("bob:8098 ann joins");
-    assertThat(view.waitingFor())
+    assertThat(view.reports().waitingFor())
         .isEqualTo("node ann is staged to join the ring of bob:8098, and not committed yet");
   }
 
@@ -253,7 +253,7 @@ class RingAdminServiceTest {
     others.seedSays = new SeedClient.NoAnswer();
     assertThat(of(service.join(new Endpoint("bob:8098"))))
         .isEqualTo(new AdminResult.NoAnswer("the node at bob:8098"));
-    assertThat(view.waitingFor()).isEmpty();
+    assertThat(view.reports().waitingFor()).isEmpty();
   }
 
   @Test

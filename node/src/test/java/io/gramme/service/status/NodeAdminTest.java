@@ -142,7 +142,7 @@ class NodeAdminTest {
     view.publishState(RingState.BLANK);
     view.publishMembershipStatus(
         new MembershipStatus(MembershipStatus.Kind.NO_RING, "there is no ring"));
-    view.publishWaitingFor("ann is staged, and not committed yet");
+    view.reports().publishWaitingFor("ann is staged, and not committed yet");
     assertThat(reasons()).containsExactly("ann is staged, and not committed yet");
     publishRing();
     assertThat(reasons()).isEmpty();
@@ -151,7 +151,7 @@ class NodeAdminTest {
   @Test
   void reportsNodeWithSameId() {
     publishRing();
-    view.publishWaitingFor("ann is staged, and not committed yet");
+    view.reports().publishWaitingFor("ann is staged, and not committed yet");
     view.publishMembershipStatus(
         new MembershipStatus(MembershipStatus.Kind.REFUSED, "ann runs already at h9:1"));
     assertThat(reasons()).containsExactly("ann runs already at h9:1");
