@@ -59,6 +59,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
@@ -400,7 +401,15 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
 
   private Behavior<Command> onInjectPartition(InjectPartition message) {
     if (message.peers().isEmpty()) getContext().getLog().info("No network partition is simulated");
-    else getContext().getLog().warn("Simulating a network partition from {}", message.peers());
+    else
+      getContext()
+          .getLog()
+          .warn(
+              "Simulating a network partition from {}",
+              message.peers().stream()
+                  .map(NodeId::value)
+                  .sorted()
+                  .collect(Collectors.joining(", ")));
     faults.change(message.peers(), dependencies.view().peers(), getContext().getSystem());
     return this;
   }

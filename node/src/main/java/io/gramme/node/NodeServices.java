@@ -11,6 +11,7 @@ import io.gramme.service.data.Buckets;
 import io.gramme.service.data.KeyValue;
 import io.gramme.service.feed.Feeds;
 import io.gramme.service.listing.Listing;
+import io.gramme.service.log.StateLog;
 import io.gramme.service.metrics.MetricSample;
 import io.gramme.service.metrics.MetricSource;
 import io.gramme.service.metrics.PauseMonitor;
@@ -28,6 +29,9 @@ import io.gramme.storage.DataDirectory;
 import java.io.File;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Scheduler;
@@ -94,6 +98,25 @@ public final class NodeServices {
     metrics = services.metrics();
     pauses = PauseMonitor.start(node.stats());
     startSampling(node, report, system, blocking);
+    startLog(new StateLog(node.self().id(), view, admin::readiness), system);
+  }
+
+  private static void startLog(StateLog log, ActorSystem<?> system) {
+    system
+        .scheduler()
+        .scheduleWithFixedDelay(SAMPLES, SAMPLES, log::sample, system.executionContext());
+    CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
+    shutdown.addTask(
+        CoordinatedShutdown.PhaseBeforeServiceUnbind(),
+        "log-stop",
+        () -> {
+          log.onStopping(
+              shutdown
+                  .getShutdownReason()
+                  .filter(CoordinatedShutdown.clusterDowningReason()::equals)
+                  .isPresent());
+          return CompletableFuture.completedStage(Done.getInstance());
+        });
   }
 
   /** Repeats the measurements and checks that no request triggers, until the actors stop. */

@@ -52,8 +52,11 @@ public record LogSettings(LoggerContext context, ConfigReader log) {
    * @throws SettingRefusedException for an unknown level, or if no log would be written
    */
   static void apply(Config config) {
-    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context)
+    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
       new LogSettings(context, new ConfigReader(config, "gramme.log")).apply();
+      String deadLetters = config.getString("pekko.log-dead-letters").toLowerCase(Locale.ROOT);
+      context.addTurboFilter(new PekkoNotices(List.of("on", "true").contains(deadLetters)));
+    }
     name(new ConfigReader(config, "gramme.node").text("id"));
   }
 

@@ -91,6 +91,7 @@ public final class NodeProgram {
       LOG.info("Gramme {} on Java {}", BuildVersion.OURS, Runtime.version());
       for (String warning : new DeprecatedSettings(config).warnings()) LOG.warn("{}", warning);
       boolean isStopped = run(config) == Node.StopReason.STOPPED;
+      if (isStopped) LOG.info("This node has stopped.");
       exitCode = isStopped && !RunDirectory.ofThisProcess().hasError() ? 0 : 1;
     } catch (SettingRefusedException e) {
       reportFailure(e.getMessage());

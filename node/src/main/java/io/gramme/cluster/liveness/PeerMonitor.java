@@ -423,7 +423,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
     peerTable = peerTable.after(reports, now());
     Peers now = suspicions.mark(peerTable.peers(reports, now()), now());
     if (!now.equals(published)) {
-      LOG.info("Peers: {}", now.changesSince(published));
+      if (LOG.isDebugEnabled()) LOG.debug("Peers: {}", now.changesSince(published));
       published = now;
       dependencies.listener().peersChanged(now);
     }

@@ -101,7 +101,7 @@ final class PekkoCluster {
 
   /** Creates a cluster that contains only this node. */
   void create() {
-    LOG.info("Creating a Pekko cluster");
+    LOG.debug("Creating a Pekko cluster");
     cluster.join(cluster.selfMember().address());
   }
 
@@ -122,7 +122,7 @@ final class PekkoCluster {
       boolean isEarlier =
           NodeStart.of(other.getRoles()).filter(it -> it.isBefore(reported)).isPresent();
       if (!isEarlier || other.status() == MemberStatus.down()) continue;
-      LOG.info(
+      LOG.debug(
           "Node {} has restarted; removing its earlier start at {} from the Pekko cluster",
           reported.id(),
           other.address());

@@ -28,6 +28,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.slf4j.Logger;
 
 /**
  * Synchronizes the ring state with all other nodes, also outside the Pekko cluster (Dynamo §4.8: a
@@ -371,8 +372,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
     if (status.mayServe()) status = new MembershipStatus(status.kind(), otherRing);
     if (!status.equals(membershipStatus)) {
       if (status.kind() != membershipStatus.kind() || logged.size() == MAX_LOGGED) logged.clear();
-      if (logged.add(status))
-        getContext().getLog().info("Membership status: {} {}", status.kind(), status.message());
+      if (logged.add(status)) log(status);
       dependencies.listener().statusChanged(status);
     }
     membershipStatus = status;
@@ -382,6 +382,14 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
     endpoints = current;
     // Until its journal is read, a node that has left looks like a new one, and would ask to join.
     if (isStateRead) seedTasks.update(trustedState(), peers);
+  }
+
+  private void log(MembershipStatus status) {
+    Logger log = getContext().getLog();
+    if (status.isRejected()) log.warn("This node is rejected: {}", status.message());
+    else if (!status.mayServe()) log.info("This node is not ready: {}", status.message());
+    else if (!status.message().isEmpty())
+      log.warn("This node reaches no other member: {}", status.message());
   }
 
   /**

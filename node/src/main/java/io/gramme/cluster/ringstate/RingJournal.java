@@ -100,7 +100,11 @@ final class RingJournal {
               for (var superseded : now.supersededSince(state)) {
                 context
                     .getLog()
-                    .warn("Ring version superseded: {}. Current version: {}", superseded, now);
+                    .warn(
+                        "Ring change superseded: {} committed epoch {}, but a concurrent change applies"
+                            + " instead. Check the members, and repeat the change if it is missing.",
+                        superseded.author(),
+                        superseded.epoch());
               }
               publish(now);
               then.accept(now);

@@ -283,7 +283,7 @@ public final class CleanupRunner implements Worker, CleanupEffect.Shell {
   public void report(long deleted, long remaining) {
     cleanedUp += deleted;
     if (deleted > 0)
-      LOG.info(
+      LOG.debug(
           "Partition {}: deleted {} records that this node no longer replicates",
           current.orElseThrow().partition(),
           deleted);

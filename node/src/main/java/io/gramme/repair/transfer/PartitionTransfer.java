@@ -170,7 +170,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
   public void publish(TransferMark mark) {
     getContext()
         .getLog()
-        .info("Partition {}: published transfer mark {}", request.partition(), mark);
+        .debug("Partition {}: published transfer mark {}", request.partition(), mark);
     request.dependencies().marks().publish(request.of(), request.partition(), mark);
   }
 

@@ -140,8 +140,9 @@ final class RangeRepairEffects implements RangeRepairs.Ports {
     @Override
     public void failed(WriteFailure reason) {
       LOG.warn(
-          "Cannot delete the completed repair of {}, which runs again after the next start: {}",
-          range,
+          "Cannot delete the completed repair of partition {} for {}, which runs again after the next start: {}",
+          range.partition(),
+          range.target(),
           reason);
     }
   }

@@ -108,7 +108,7 @@ public final class StartValidity {
         new WriteListener() {
           @Override
           public void stored() {
-            LOG.info(
+            LOG.debug(
                 "Rebuilt the hash trees of partition {} from its records", entries.partition());
           }
 
