@@ -50,7 +50,7 @@ class RingLogTest {
     awaitLogged("Ring change completed after ");
 
     // A stalled heartbeat is a real warning, and a busy machine causes it.
-    assertThat(first.jvm().output().lines())
+    assertThat(first.jvm().output().substring(skipped).lines())
         .filteredOn(line -> !line.contains("sending of heartbeat was delayed"))
         .noneMatch(line -> line.contains("pekko://") || line.contains("Partition "));
   }

@@ -163,6 +163,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   private final ActorRef<RingProtocol.Command> ring;
   private final ActorRef<RingGossip.Command> ringGossip;
   private final ActorRef<PeerMonitor.Command> membership;
+  private boolean isPartitioned;
 
   static Behavior<Command> create(Dependencies dependencies) {
     return Behaviors.setup(
@@ -400,8 +401,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   }
 
   private Behavior<Command> onInjectPartition(InjectPartition message) {
-    if (message.peers().isEmpty()) getContext().getLog().info("No network partition is simulated");
-    else
+    if (!message.peers().isEmpty())
       getContext()
           .getLog()
           .warn(
@@ -410,6 +410,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                   .map(NodeId::value)
                   .sorted()
                   .collect(Collectors.joining(", ")));
+    else if (isPartitioned) getContext().getLog().info("The simulated network partition has ended");
+    isPartitioned = !message.peers().isEmpty();
     faults.change(message.peers(), dependencies.view().peers(), getContext().getSystem());
     return this;
   }

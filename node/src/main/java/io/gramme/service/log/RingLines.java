@@ -20,6 +20,7 @@ final class RingLines {
   private final long startedMillis;
   private Optional<Ring> known = Optional.empty();
   private List<Change> knownStaged = List.of();
+  private boolean wasNew;
 
   RingLines(NodeId self, long startedMillis) {
     this.self = self;
@@ -35,6 +36,8 @@ final class RingLines {
     List<String> lines = new ArrayList<>();
     if (known.isEmpty()) addFirst(lines, ring, isNew);
     else if (known.get() != ring) addProgress(lines, known.get(), ring, nowMillis);
+    // The node that creates the ring learns that it is new after it has sent it to the others.
+    if (known.isPresent() && isNew && !wasNew) lines.add("This ring was just created.");
     for (Change change : staged)
       if (!knownStaged.contains(change)) lines.add("Ring change staged: " + change + ".");
     boolean isSameVersion = known.filter(it -> it.id().equals(ring.id())).isPresent();
@@ -42,6 +45,7 @@ final class RingLines {
       lines.add("The staged ring changes are cleared.");
     known = Optional.of(ring);
     knownStaged = staged;
+    wasNew = isNew;
     return lines.stream().map(Line::info).toList();
   }
 

@@ -55,6 +55,14 @@ class RingLinesTest {
   }
 
   @Test
+  void reportsCreationThatIsKnownLateOnce() {
+    lines(TWO);
+    assertThat(ring.next(TWO, List.of(), true, 0))
+        .containsExactly(Line.info("This ring was just created."));
+    assertThat(ring.next(TWO, List.of(), true, 0)).isEmpty();
+  }
+
+  @Test
   void reportsEachStepOfJoinOnce() {
     lines(TWO);
     Change join = new Change.Join(Member.of(CAT));
