@@ -21,15 +21,17 @@ public record KeyResults(KeyDocument keys) {
 
   /** The status of a read of one key. */
   public int statusOf(ReadOutcome read) {
-    if (read instanceof ReadOutcome.Refused refused) return failureOf(refused).status();
-    if (!(read instanceof ReadOutcome.Found found) || found.siblings().isDeleted())
-      return Status.NOT_FOUND;
+    if (read instanceof ReadOutcome.NotFound) return Status.NOT_FOUND;
+    if (!(read instanceof ReadOutcome.Found found))
+      return failureOf((ReadOutcome.Refused) read).status();
+    if (found.siblings().isDeleted()) return Status.NOT_FOUND;
     return found.siblings().size() > 1 && keys.properties().dataType().isEmpty() ? 300 : Status.OK;
   }
 
   /** Adds the outcome of a read to a result. */
   public Body ofRead(Map<String, Object> result, ReadOutcome read) {
-    if (read instanceof ReadOutcome.Refused refused) return of(result, failureOf(refused));
+    if (!(read instanceof ReadOutcome.Found || read instanceof ReadOutcome.NotFound))
+      return of(result, failureOf((ReadOutcome.Refused) read));
     result.put("status", statusOf(read));
     if (read instanceof ReadOutcome.Found found) {
       result.put("context", found.context().encoded());

@@ -114,11 +114,13 @@ public final class RecordsResource {
   private record Read(Siblings siblings, Optional<Refusal> refusal) implements KeyWindow.Result {
 
     static Read of(ReadOutcome outcome) {
+      if (outcome instanceof ReadOutcome.Found found)
+        return new Read(found.withHidden(), Optional.empty());
       return new Read(
-          outcome instanceof ReadOutcome.Found found ? found.withHidden() : Siblings.NONE,
-          outcome instanceof ReadOutcome.Refused refused
-              ? Optional.of(refused.why())
-              : Optional.empty());
+          Siblings.NONE,
+          outcome instanceof ReadOutcome.NotFound
+              ? Optional.empty()
+              : Optional.of(((ReadOutcome.Refused) outcome).why()));
     }
 
     @Override

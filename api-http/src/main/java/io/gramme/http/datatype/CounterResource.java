@@ -86,10 +86,10 @@ public record CounterResource(KeyValue store, Buckets buckets, Limits limits) {
   }
 
   private static Response shown(DataTypeRead read) {
-    if (read instanceof DataTypeRead.Refused refused)
-      return new RefusalResponse(refused.why()).responseToRead();
+    if (read instanceof DataTypeRead.NotFound || read instanceof DataTypeRead.Deleted)
+      return Response.notFound();
     return read instanceof DataTypeRead.Found found
         ? Response.text(200, ((DataValue.Number) found.value()).value().toString())
-        : Response.notFound();
+        : new RefusalResponse(((DataTypeRead.Refused) read).why()).responseToRead();
   }
 }

@@ -24,10 +24,10 @@ record DataTypeResponse(DataType type, boolean hasContext, LongSupplier nowMilli
   private static final String DELETED = "X-Riak-Deleted";
 
   Response of(DataTypeRead read) {
-    if (read instanceof DataTypeRead.Refused refused)
-      return new RefusalResponse(refused.why()).responseToRead();
+    if (read instanceof DataTypeRead.NotFound) return notFound();
     if (read instanceof DataTypeRead.Deleted) return notFound().with(DELETED, "true");
-    if (!(read instanceof DataTypeRead.Found found)) return notFound();
+    if (!(read instanceof DataTypeRead.Found found))
+      return new RefusalResponse(((DataTypeRead.Refused) read).why()).responseToRead();
     Map<String, Object> document = new DataTypeDocument(type, found.value()).tree();
     if (hasContext && DataTypeRules.hasContext(type))
       document.put("context", found.context().encoded());
@@ -43,13 +43,15 @@ record DataTypeResponse(DataType type, boolean hasContext, LongSupplier nowMilli
 
   /** The response to an update that has failed or returns no value. */
   static Response withoutValue(UpdateOutcome outcome, String contentType) {
+    if (outcome instanceof UpdateOutcome.Applied || outcome instanceof UpdateOutcome.Returned)
+      return Response.noContent(contentType);
     if (outcome instanceof UpdateOutcome.NotRepeated repeat)
       return Response.text(400, repeat.sentence() + "\n").because(ErrorReason.NOT_REPEATED);
     if (outcome instanceof UpdateOutcome.NotPermitted notPermitted) {
       Response conflict = Response.text(409, notPermitted.sentence());
       return notPermitted.needsUpgrade() ? conflict.because(ErrorReason.NEEDS_UPGRADE) : conflict;
     }
-    if (!(outcome instanceof UpdateOutcome.Refused refused)) return Response.noContent(contentType);
+    UpdateOutcome.Refused refused = (UpdateOutcome.Refused) outcome;
     RefusalResponse refusal = new RefusalResponse(refused.why());
     return refused.isRepeatable() ? refusal.response() : refusal.responseToIncrement();
   }

@@ -58,10 +58,10 @@ record ConsistentObject(
   }
 
   private Response fetched(ReadOutcome outcome) {
-    if (outcome instanceof ReadOutcome.Refused refused)
-      return new RefusalResponse(refused.why()).responseToRead();
-    if (!(outcome instanceof ReadOutcome.Found found))
+    if (outcome instanceof ReadOutcome.NotFound)
       return Response.notFound().with(ParsedWrite.CONTEXT, Context.NONE.encoded());
+    if (!(outcome instanceof ReadOutcome.Found found))
+      return new RefusalResponse(((ReadOutcome.Refused) outcome).why()).responseToRead();
     Representation shown = shown(found.siblings(), found.context());
     if (found.siblings().isDeleted()) return shown.deleted();
     Response full = ObjectResource.single(request, shown, only(found.siblings()));

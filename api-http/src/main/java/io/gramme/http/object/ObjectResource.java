@@ -134,9 +134,9 @@ public final class ObjectResource {
   }
 
   private Response fetched(Request request, BucketPath path, ReadOutcome outcome) {
-    if (outcome instanceof ReadOutcome.Refused refused)
-      return new RefusalResponse(refused.why()).responseToRead();
-    if (!(outcome instanceof ReadOutcome.Found found)) return Response.notFound();
+    if (outcome instanceof ReadOutcome.NotFound) return Response.notFound();
+    if (!(outcome instanceof ReadOutcome.Found found))
+      return new RefusalResponse(((ReadOutcome.Refused) outcome).why()).responseToRead();
     Representation shown = shown(path, found.siblings(), found.context());
     if (found.siblings().isDeleted()) return shown.deleted();
     Response full = chosen(request, shown);
@@ -234,10 +234,10 @@ public final class ObjectResource {
 
   private Response stored(
       Request request, BucketPath path, ParsedWrite.Valid parsed, WriteOutcome outcome) {
-    if (outcome instanceof WriteOutcome.Refused refused)
-      return new RefusalResponse(refused.why()).response();
     Response withoutBody = Response.noContent(parsed.value().contentType());
-    if (!(outcome instanceof WriteOutcome.Written written)) return withoutBody;
+    if (outcome instanceof WriteOutcome.NothingToDelete) return withoutBody;
+    if (!(outcome instanceof WriteOutcome.Written written))
+      return new RefusalResponse(((WriteOutcome.Refused) outcome).why()).response();
     if (!request.query().has("returnbody", "true") || written.siblings().isDeleted())
       return withoutBody;
     Representation shown = shown(path, written.siblings(), written.context());
@@ -263,10 +263,9 @@ public final class ObjectResource {
   }
 
   private static Response deleted(WriteOutcome outcome) {
-    if (outcome instanceof WriteOutcome.Refused refused)
-      return new RefusalResponse(refused.why()).response();
+    if (outcome instanceof WriteOutcome.Written) return Response.noContent(Response.HTML);
     return outcome instanceof WriteOutcome.NothingToDelete
         ? Response.notFound()
-        : Response.noContent(Response.HTML);
+        : new RefusalResponse(((WriteOutcome.Refused) outcome).why()).response();
   }
 }

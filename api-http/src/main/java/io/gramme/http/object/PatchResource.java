@@ -90,9 +90,9 @@ public record PatchResource(KeyValue store, Buckets buckets, Limits limits) {
   }
 
   private Response renewed(Request request, BucketPath path, RenewalOutcome outcome) {
-    if (outcome.read() instanceof ReadOutcome.Refused refused)
-      return new RefusalResponse(refused.why()).responseToRead();
-    if (!(outcome.read() instanceof ReadOutcome.Found found)) return Response.notFound();
+    if (outcome.read() instanceof ReadOutcome.NotFound) return Response.notFound();
+    if (!(outcome.read() instanceof ReadOutcome.Found found))
+      return new RefusalResponse(((ReadOutcome.Refused) outcome.read()).why()).responseToRead();
     var shown =
         new Representation(
             path, found.siblings(), found.context(), store.nowMillis(), limits.isSandboxed());

@@ -109,8 +109,8 @@ record ValuePage(
   }
 
   private Result result(TermEntry entry, ReadOutcome read) {
-    if (read instanceof ReadOutcome.Refused refused)
-      return new Result(entry, Body.EMPTY, Optional.of(refused.why()));
+    if (!(read instanceof ReadOutcome.Found || read instanceof ReadOutcome.NotFound))
+      return new Result(entry, Body.EMPTY, Optional.of(((ReadOutcome.Refused) read).why()));
     boolean hasTerm =
         read instanceof ReadOutcome.Found found
             && form.query()

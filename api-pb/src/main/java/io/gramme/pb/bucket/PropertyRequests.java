@@ -94,11 +94,11 @@ public record PropertyRequests(Call call) {
   }
 
   private static Reply reply(PropertyOutcome outcome) {
+    if (outcome instanceof PropertyOutcome.Stored) return Reply.EMPTY;
     if (outcome instanceof PropertyOutcome.Invalid invalid)
       return Reply.refused(PropsField.INVALID + invalid.sentence());
-    if (outcome instanceof PropertyOutcome.NotStored notStored)
-      return Reply.error(notStored.sentence(), outcome(notStored.reason()));
-    return Reply.EMPTY;
+    PropertyOutcome.NotStored notStored = (PropertyOutcome.NotStored) outcome;
+    return Reply.error(notStored.sentence(), outcome(notStored.reason()));
   }
 
   private static RequestOutcome outcome(PropertyOutcome.Reason reason) {

@@ -114,7 +114,7 @@ public final class PbConversation implements Conversation {
 
   private void onAdmission(Admission admission) {
     if (admission instanceof Admission.Close close) sendLast(close.error());
-    else if (admission instanceof Admission.Drop drop) drop(drop.error());
+    else if (!(admission instanceof Admission.Read)) drop(((Admission.Drop) admission).error());
     else if (exchange.orElseThrow().reserve()) enter(Phase.MESSAGE);
     else drop(Reply.OVERLOAD);
   }

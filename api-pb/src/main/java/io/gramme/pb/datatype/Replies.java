@@ -23,26 +23,27 @@ record Replies(
     BiFunction<DataValue, Context, MessageLite> withValue) {
 
   Reply of(DataTypeRead read) {
-    if (read instanceof DataTypeRead.Refused refused) return new ErrorText(refused.why()).reply();
+    if (read instanceof DataTypeRead.NotFound || read instanceof DataTypeRead.Deleted)
+      return Reply.of(withoutValue, RequestOutcome.ABSENT);
     return read instanceof DataTypeRead.Found found
         ? found(found, ValueMessage.TOO_LARGE)
-        : Reply.of(withoutValue, RequestOutcome.ABSENT);
+        : new ErrorText(((DataTypeRead.Refused) read).why()).reply();
   }
 
   /** A value without a quorum is returned too: clients take an empty response for 0. */
   Reply of(UpdateOutcome outcome) {
+    if (outcome instanceof UpdateOutcome.Applied) return Reply.of(withoutValue);
+    if (outcome instanceof UpdateOutcome.Returned returned)
+      return returned.after() instanceof DataTypeRead.Found found
+          ? found(found, "the update is stored, but " + ValueMessage.TOO_LARGE)
+          : Reply.of(withoutValue);
     if (outcome instanceof UpdateOutcome.NotRepeated repeat)
       return Reply.refused(repeat.sentence());
     if (outcome instanceof UpdateOutcome.NotPermitted notPermitted)
       return Reply.error(notPermitted.sentence(), RequestOutcome.CONFLICT);
-    if (outcome instanceof UpdateOutcome.Refused refused) {
-      ErrorText error = new ErrorText(refused.why());
-      return refused.isRepeatable() ? error.reply() : error.replyToIncrement();
-    }
-    return outcome instanceof UpdateOutcome.Returned returned
-            && returned.after() instanceof DataTypeRead.Found found
-        ? found(found, "the update is stored, but " + ValueMessage.TOO_LARGE)
-        : Reply.of(withoutValue);
+    UpdateOutcome.Refused refused = (UpdateOutcome.Refused) outcome;
+    ErrorText error = new ErrorText(refused.why());
+    return refused.isRepeatable() ? error.reply() : error.replyToIncrement();
   }
 
   private Reply found(DataTypeRead.Found found, String tooLarge) {

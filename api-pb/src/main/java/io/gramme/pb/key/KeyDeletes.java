@@ -70,8 +70,9 @@ public final class KeyDeletes {
   }
 
   private static Reply reply(WriteOutcome outcome) {
-    if (outcome instanceof WriteOutcome.Refused refused)
-      return new ErrorText(refused.why()).reply();
-    return outcome instanceof WriteOutcome.NothingToDelete ? ABSENT : Reply.EMPTY;
+    if (outcome instanceof WriteOutcome.Written) return Reply.EMPTY;
+    return outcome instanceof WriteOutcome.NothingToDelete
+        ? ABSENT
+        : new ErrorText(((WriteOutcome.Refused) outcome).why()).reply();
   }
 }

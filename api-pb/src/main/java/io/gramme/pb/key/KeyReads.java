@@ -68,8 +68,9 @@ public final class KeyReads {
   /** A value that expires keeps its context, so "not found" comes before "unchanged". */
   private static Reply reply(
       GetRequest request, NamedBucket bucket, Optional<Context> known, ReadOutcome outcome) {
-    if (outcome instanceof ReadOutcome.Refused refused) return new ErrorText(refused.why()).reply();
-    if (!(outcome instanceof ReadOutcome.Found found)) return NOT_FOUND;
+    if (outcome instanceof ReadOutcome.NotFound) return NOT_FOUND;
+    if (!(outcome instanceof ReadOutcome.Found found))
+      return new ErrorText(((ReadOutcome.Refused) outcome).why()).reply();
     if (found.siblings().isDeleted())
       return request.getDeletedvclock()
           ? Reply.of(withContext(found).build(), RequestOutcome.ABSENT)

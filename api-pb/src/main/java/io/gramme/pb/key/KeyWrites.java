@@ -140,8 +140,9 @@ public final class KeyWrites {
   }
 
   private Reply reply(WriteOutcome outcome) {
-    if (outcome instanceof WriteOutcome.Refused refused)
-      return new ErrorText(refused.why()).reply();
+    if (!(outcome instanceof WriteOutcome.Written
+        || outcome instanceof WriteOutcome.NothingToDelete))
+      return new ErrorText(((WriteOutcome.Refused) outcome).why()).reply();
     PutResponse.Builder response = PutResponse.newBuilder();
     if (!request.hasKey()) response.setKey(Bytes.of(change.key().name()));
     if (!returnsContents(request) || !(outcome instanceof WriteOutcome.Written written))

@@ -58,9 +58,9 @@ final class ConnectionRequests {
         .check(Requirement.ANY_USER)
         .thenApply(
             decision ->
-                decision instanceof Decision.Refused refused
-                    ? failedLogin(refused, call.state())
-                    : new Reply.Changed(Reply.EMPTY, call.state().with(credentials)));
+                decision instanceof Decision.Allowed
+                    ? new Reply.Changed(Reply.EMPTY, call.state().with(credentials))
+                    : failedLogin((Decision.Refused) decision, call.state()));
   }
 
   private static Reply failedLogin(Decision.Refused refused, ConnectionState state) {

@@ -101,9 +101,9 @@ public final class Exchange {
         .check(Requirement.ANY_USER)
         .thenApply(
             decision ->
-                decision instanceof Decision.Refused refused
-                    ? Optional.of(Sender.reply(refused))
-                    : Optional.empty());
+                decision instanceof Decision.Allowed
+                    ? Optional.empty()
+                    : Optional.of(Sender.reply((Decision.Refused) decision)));
   }
 
   /** Whether the message needs a reservation. */

@@ -176,9 +176,9 @@ public final class KeyQueues {
   }
 
   private List<Task.Result> onRead(Batch batch, ReadOutcome read) {
-    return read instanceof ReadOutcome.Refused refused
-        ? failed(batch.tasks().size(), Failures.ofRead(refused.why()))
-        : batch.applyTo(valueOf(read), ChangeTime.at(store.nowMillis())).results();
+    return read instanceof ReadOutcome.Found || read instanceof ReadOutcome.NotFound
+        ? batch.applyTo(valueOf(read), ChangeTime.at(store.nowMillis())).results()
+        : failed(batch.tasks().size(), Failures.ofRead(((ReadOutcome.Refused) read).why()));
   }
 
   /** Only a task that runs alone can have a reply that is too large for a change. */

@@ -72,17 +72,19 @@ public final class Rename {
   }
 
   private CompletionStage<Reply> onRead(ReadOutcome read) {
-    if (read instanceof ReadOutcome.Refused refused) return failed(Failures.ofRead(refused.why()));
+    if (read instanceof ReadOutcome.NotFound) return onSourceGone();
+    if (!(read instanceof ReadOutcome.Found found))
+      return failed(Failures.ofRead(((ReadOutcome.Refused) read).why()));
     Optional<Value> value = KeyQueues.valueOf(read);
     if (value.isEmpty()) return onSourceGone();
     if (source.equals(target)) return now(Reply.Status.OK);
     if (!database.memory().test(value.get().memoryBytes())) return failed(Failures.NO_MEMORY);
-    Condition unchanged = revisionOf(((ReadOutcome.Found) read).siblings());
+    Condition unchanged = revisionOf(found.siblings());
     return writeTarget(ValueMark.HELD_UNTIL.set(value.get(), 0))
         .thenCompose(
             outcome -> {
-              if (outcome instanceof WriteOutcome.Refused refused)
-                return failed(Failures.ofWrite(refused.why()));
+              if (!(outcome instanceof WriteOutcome.Written))
+                return failed(Failures.ofWrite(((WriteOutcome.Refused) outcome).why()));
               hasWritten = true;
               return store.deleteIf(source, unchanged, WRITING).thenCompose(this::onDeleted);
             });
@@ -114,16 +116,20 @@ public final class Rename {
     if (ownTarget.isEmpty()) return now(hasWritten ? TARGET_CHANGED : NO_SUCH_KEY);
     return store
         .deleteIf(target, ownTarget.get(), WRITING)
-        .thenApply(
-            outcome -> outcome instanceof WriteOutcome.Refused ? TARGET_CHANGED : NO_SUCH_KEY);
+        .thenApply(outcome -> isDeleted(outcome) ? NO_SUCH_KEY : TARGET_CHANGED);
   }
 
   private CompletionStage<Reply> failed(Reply error) {
     return now(hasWritten ? BOTH_MAY_EXIST : error);
   }
 
+  private static boolean isDeleted(WriteOutcome outcome) {
+    return outcome instanceof WriteOutcome.Written
+        || outcome instanceof WriteOutcome.NothingToDelete;
+  }
+
   private static boolean isSettled(WriteOutcome outcome) {
-    return !(outcome instanceof WriteOutcome.Refused) || hasFailedCondition(outcome);
+    return isDeleted(outcome) || hasFailedCondition(outcome);
   }
 
   private static boolean hasFailedCondition(WriteOutcome outcome) {

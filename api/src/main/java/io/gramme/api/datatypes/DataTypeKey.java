@@ -39,11 +39,10 @@ public record DataTypeKey(KeyValue store, Buckets buckets, Key key, BucketProper
   }
 
   private DataTypeRead outcome(ReadOutcome outcome) {
-    if (outcome instanceof ReadOutcome.Refused refused)
-      return new DataTypeRead.Refused(refused.why());
+    if (outcome instanceof ReadOutcome.NotFound) return new DataTypeRead.NotFound();
     return outcome instanceof ReadOutcome.Found found
         ? outcome(found.siblings(), found.context())
-        : new DataTypeRead.NotFound();
+        : new DataTypeRead.Refused(((ReadOutcome.Refused) outcome).why());
   }
 
   private DataTypeRead outcome(Siblings siblings, Context context) {
@@ -88,11 +87,14 @@ public record DataTypeKey(KeyValue store, Buckets buckets, Key key, BucketProper
     return send(update)
         .thenCompose(
             outcome -> {
-              if (outcome instanceof WriteOutcome.Refused refused)
-                return now(new UpdateOutcome.Refused(refused.why(), isRepeatable));
-              return outcome instanceof WriteOutcome.Written written && returnsValue
-                  ? value(written, reading)
-                  : now(new UpdateOutcome.Applied());
+              if (outcome instanceof WriteOutcome.Written written && returnsValue)
+                return value(written, reading);
+              return now(
+                  outcome instanceof WriteOutcome.Written
+                          || outcome instanceof WriteOutcome.NothingToDelete
+                      ? new UpdateOutcome.Applied()
+                      : new UpdateOutcome.Refused(
+                          ((WriteOutcome.Refused) outcome).why(), isRepeatable));
             });
   }
 

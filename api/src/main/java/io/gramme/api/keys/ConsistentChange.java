@@ -142,10 +142,10 @@ public record ConsistentChange<F>(
 
   /** Empty if the renewal must write. */
   private Optional<Outcome<F>> withoutWrite(Patch.Renewal renewal, ReadOutcome read) {
-    if (read instanceof ReadOutcome.Refused refused)
-      return Optional.of(new Unchanged<>(refused.why()));
-    if (!(read instanceof ReadOutcome.Found found
-        && found.siblings().versions().get(0).payload() instanceof Value value))
+    if (read instanceof ReadOutcome.NotFound) return Optional.of(new Absent<>());
+    if (!(read instanceof ReadOutcome.Found found))
+      return Optional.of(new Unchanged<>(((ReadOutcome.Refused) read).why()));
+    if (!(found.siblings().versions().get(0).payload() instanceof Value value))
       return Optional.of(new Absent<>());
     PatchResult result = renewal.applyTo(Optional.of(value), ChangeTime.at(store.nowMillis()));
     if (result.value().orElseThrow() != value) return Optional.empty();
@@ -180,7 +180,8 @@ public record ConsistentChange<F>(
 
   private Outcome<F> outcome(WriteOutcome outcome) {
     if (outcome instanceof WriteOutcome.Written written) return new Done<>(written);
-    if (!(outcome instanceof WriteOutcome.Refused refused)) return new Absent<>();
+    if (outcome instanceof WriteOutcome.NothingToDelete) return new Absent<>();
+    WriteOutcome.Refused refused = (WriteOutcome.Refused) outcome;
     if (!(refused.why() instanceof Refusal.ConditionFailed found))
       return refused.why().mayBeApplied() ? new Unknown<>() : new Unchanged<>(refused.why());
     // The earlier attempt may be the reason why the condition of a repeat fails.

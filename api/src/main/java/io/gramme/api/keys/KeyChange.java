@@ -119,7 +119,8 @@ public record KeyChange(
         .get(key, reading)
         .thenCompose(
             read -> {
-              if (read instanceof ReadOutcome.Refused refused) return refused(refused.why());
+              if (!(read instanceof ReadOutcome.Found || read instanceof ReadOutcome.NotFound))
+                return refused(((ReadOutcome.Refused) read).why());
               Optional<F> failure = condition.failure(read);
               if (failure.isPresent())
                 return CompletableFuture.completedStage(new Failed<>(failure.get()));

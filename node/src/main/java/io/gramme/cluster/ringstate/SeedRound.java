@@ -76,7 +76,7 @@ record SeedRound(NodeId self, List<String> seeds, Join join, int next) {
       return Step.to(
           with(Join.NOT_STAGED),
           new ReportStatus("seed " + seed + " rejects this node: " + refused.message()));
-    if (reply instanceof SeedClient.NoAnswer)
+    if (!(reply instanceof SeedClient.Staged))
       return Step.to(with(Join.UNANSWERED), new ReportStatus("seed " + seed + " does not answer"));
     return Step.to(with(Join.STAGED), new ReportStatus(WAITING));
   }

@@ -104,7 +104,7 @@ public final class Compactor extends AbstractBehavior<Compactor.Command> {
   }
 
   private Behavior<Command> onSliceAnswered(SliceAnswered message) {
-    if (message.answer() instanceof Admission.Refused) return pause();
+    if (!(message.answer() instanceof Admission.Granted)) return pause();
     unpaidBytes -= SLICE_BYTES;
     return unpaidBytes > 0 ? askForSlice() : prepareAfter(dependencies.perform());
   }

@@ -129,7 +129,7 @@ public final class CleanupRunner implements Worker, CleanupEffect.Shell {
   /** The first slice only checks whether the partition stores any such records. */
   private void onSliceAnswered(Admission.Answer answer) {
     if (current.isEmpty()) return;
-    if (answer instanceof Admission.Refused) {
+    if (!(answer instanceof Admission.Granted)) {
       end(1, "the queue for background work on this node is full");
     } else if (round instanceof CleanupRound.Finished) {
       host.send(

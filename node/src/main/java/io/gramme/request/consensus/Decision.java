@@ -55,17 +55,18 @@ public sealed interface Decision {
 
   /** The outcome for a client that reads. */
   default ReadOutcome ofRead() {
-    if (this instanceof Refused refused) return new ReadOutcome.Refused(refused.why());
-    return this instanceof Chosen chosen && !chosen.siblings().isEmpty()
-        ? new ReadOutcome.Found(chosen.siblings(), chosen.context())
-        : new ReadOutcome.NotFound();
+    if (!(this instanceof Chosen chosen)) return new ReadOutcome.Refused(((Refused) this).why());
+    return chosen.siblings().isEmpty()
+        ? new ReadOutcome.NotFound()
+        : new ReadOutcome.Found(chosen.siblings(), chosen.context());
   }
 
-  /** The outcome for a client that writes. */
+  /** The outcome for a client that writes. A change has a reply, but no version to show. */
   default WriteOutcome ofWrite() {
-    if (this instanceof Refused refused) return new WriteOutcome.Refused(refused.why());
-    return this instanceof Chosen chosen
-        ? new WriteOutcome.Written(chosen.siblings(), chosen.context())
-        : new WriteOutcome.NothingToDelete();
+    if (this instanceof Chosen chosen)
+      return new WriteOutcome.Written(chosen.siblings(), chosen.context());
+    return this instanceof NothingToDelete || this instanceof Changed
+        ? new WriteOutcome.NothingToDelete()
+        : new WriteOutcome.Refused(((Refused) this).why());
   }
 }

@@ -42,8 +42,9 @@ public record ConditionalWrites(KeyValue store) {
   }
 
   private static Optional<Refusal> refusalOf(WriteOutcome outcome) {
-    return outcome instanceof WriteOutcome.Refused refused
-        ? Optional.of(refused.why())
-        : Optional.empty();
+    return outcome instanceof WriteOutcome.Written
+            || outcome instanceof WriteOutcome.NothingToDelete
+        ? Optional.empty()
+        : Optional.of(((WriteOutcome.Refused) outcome).why());
   }
 }

@@ -1,8 +1,8 @@
 package io.gramme.service.bulk;
 
 import io.gramme.core.model.NodeId;
+import io.gramme.replica.vnode.protocol.RangeProtocol.RangeRead;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.KeyRead;
-import io.gramme.replica.vnode.protocol.VnodeProtocol.Refused;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import io.gramme.request.coordination.Reach;
 import java.util.ArrayDeque;
@@ -56,7 +56,7 @@ final class BulkRound {
   private static boolean counts(Reply reply) {
     return reply instanceof KeyRead read
         ? read.isVerified() || !read.siblings().isEmpty()
-        : !(reply instanceof Refused);
+        : reply instanceof RangeRead;
   }
 
   /** A node is suspected or down. */

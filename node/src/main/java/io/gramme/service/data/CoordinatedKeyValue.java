@@ -273,13 +273,11 @@ public final class CoordinatedKeyValue implements KeyValue {
     return getState(key, reading)
         .thenCompose(
             outcome -> {
-              if (outcome instanceof ReadOutcome.Refused refused)
-                return writeRefused(refused.why());
-              Context seen =
-                  outcome instanceof ReadOutcome.Found found
-                      ? found.contextFor(options.identity())
-                      : Context.NONE;
-              return update(key, seen, operation, options);
+              if (outcome instanceof ReadOutcome.Found found)
+                return update(key, found.contextFor(options.identity()), operation, options);
+              return outcome instanceof ReadOutcome.NotFound
+                  ? update(key, Context.NONE, operation, options)
+                  : writeRefused(((ReadOutcome.Refused) outcome).why());
             });
   }
 
@@ -297,12 +295,12 @@ public final class CoordinatedKeyValue implements KeyValue {
     return getState(key, reading)
         .thenCompose(
             outcome -> {
-              if (outcome instanceof ReadOutcome.Refused refused)
-                return writeRefused(refused.why());
               if (outcome instanceof ReadOutcome.Found found)
                 return deleteFound(
                     key, found.siblings(), found.contextFor(options.identity()), options);
-              return CompletableFuture.completedStage(new WriteOutcome.NothingToDelete());
+              return outcome instanceof ReadOutcome.NotFound
+                  ? CompletableFuture.completedStage(new WriteOutcome.NothingToDelete())
+                  : writeRefused(((ReadOutcome.Refused) outcome).why());
             });
   }
 

@@ -203,13 +203,15 @@ public final class GossipedBuckets implements Buckets {
             keeper, replyTo -> command.apply(deadline, replyTo), TIMEOUT, scheduler)
         .handle(
             (outcome, failure) -> {
+              // Gossip brings the change to peers that have not confirmed it.
+              if (outcome instanceof CatalogKeeper.Done
+                  || outcome instanceof CatalogKeeper.Unconfirmed) return Changed.DONE;
               if (failure != null || outcome instanceof BucketKeeper.DeadlinePassed)
                 return Changed.TIMED_OUT;
               if (outcome instanceof BucketKeeper.TypeExists) return Changed.EXISTS;
               if (outcome instanceof BucketKeeper.TooManyRemovals) return Changed.TOO_MANY_REMOVALS;
-              if (outcome instanceof CatalogKeeper.NotStored notStored) return changed(notStored);
-              // Gossip brings the change to peers that have not confirmed it.
-              return outcome instanceof BucketKeeper.CatalogFull ? Changed.TOO_MANY : Changed.DONE;
+              if (outcome instanceof BucketKeeper.CatalogFull) return Changed.TOO_MANY;
+              return changed((CatalogKeeper.NotStored) outcome);
             });
   }
 

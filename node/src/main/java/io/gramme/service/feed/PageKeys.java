@@ -71,8 +71,7 @@ final class PageKeys {
 
   void onRead(Blob key, ReadOutcome outcome) {
     if (!inFlight.remove(key)) return;
-    if (outcome instanceof ReadOutcome.Refused refused) onUnreadable(key, refused.why());
-    else {
+    if (outcome instanceof ReadOutcome.Found || outcome instanceof ReadOutcome.NotFound) {
       Change change =
           new Change(
               key,
@@ -80,6 +79,8 @@ final class PageKeys {
       read.put(key, change);
       heldBytes += bytesOf(change);
       largestBytes = Math.max(largestBytes, bytesOf(change));
+    } else {
+      onUnreadable(key, ((ReadOutcome.Refused) outcome).why());
     }
     while (!isDone() && read.containsKey(keys.get(changes.size()))) {
       Change next = read.get(keys.get(changes.size()));

@@ -110,11 +110,10 @@ public final class IndexRound {
   public List<QueryEffect> onRead(long number, ReadOutcome outcome, long nowMillis) {
     Blob key = reads.remove(number);
     if (isFinished || key == null) return List.of();
-    if (outcome instanceof ReadOutcome.Refused refused)
-      pausedBy = Optional.of(new Refused(refused.why()));
-    else if (outcome instanceof ReadOutcome.Found found)
+    if (outcome instanceof ReadOutcome.Found found)
       entries.onRead(key, Set.copyOf(request.query().entriesOf(key, found.siblings(), nowMillis)));
-    else entries.onRead(key, Set.of());
+    else if (outcome instanceof ReadOutcome.NotFound) entries.onRead(key, Set.of());
+    else pausedBy = Optional.of(new Refused(((ReadOutcome.Refused) outcome).why()));
     return advance(nowMillis);
   }
 

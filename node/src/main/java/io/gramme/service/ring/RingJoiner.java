@@ -28,7 +28,7 @@ record RingJoiner(
             reply -> {
               if (reply instanceof SeedClient.Refused refused)
                 return AdminResult.refused(refused.message());
-              if (reply instanceof SeedClient.NoAnswer)
+              if (!(reply instanceof SeedClient.Staged))
                 return new AdminResult.NoAnswer("the node at " + seed);
               view.reports().publishWaitingFor(staged(seed) + ", and not committed yet");
               return new AdminResult.Done(

@@ -31,13 +31,17 @@ record RingKeeperClient(ActorRef<RingProtocol.Command> keeper, Scheduler schedul
     /** The result for the operator. The function describes a success. */
     AdminResult result(Function<RingProtocol.Outcome, Record> success) {
       if (outcome.isEmpty()) return new AdminResult.NoAnswer(KEEPER);
-      if (outcome.get() instanceof RingProtocol.Refused refused)
+      RingProtocol.Outcome reply = outcome.get();
+      if (reply instanceof RingProtocol.RingAdopted
+          || reply instanceof RingProtocol.SnapshotRead
+          || reply instanceof RingProtocol.ChangesStaged
+          || reply instanceof RingProtocol.Planned)
+        return new AdminResult.Done(success.apply(reply));
+      if (reply instanceof RingProtocol.Refused refused)
         return new AdminResult.Refused(refused.reasons());
-      if (outcome.get() instanceof RingProtocol.NotStored notStored)
+      if (reply instanceof RingProtocol.NotStored notStored)
         return new AdminResult.NotStored(notStored.reason());
-      if (outcome.get() instanceof RingProtocol.Unconfirmed unconfirmed)
-        return new AdminResult.NoAnswer(unconfirmed.arbiter());
-      return new AdminResult.Done(success.apply(outcome.get()));
+      return new AdminResult.NoAnswer(((RingProtocol.Unconfirmed) reply).arbiter());
     }
   }
 

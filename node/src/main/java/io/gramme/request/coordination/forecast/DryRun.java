@@ -57,7 +57,8 @@ record DryRun(NodeConditions conditions) {
           effects.stream().filter(it -> isUncounted(it, plan)).findFirst().orElse(effects.peek());
       effects.remove(effect);
       if (effect instanceof ReadEffect.Reply reply)
-        return !(reply.outcome() instanceof ReadOutcome.Refused);
+        return reply.outcome() instanceof ReadOutcome.Found
+            || reply.outcome() instanceof ReadOutcome.NotFound;
       if (effect instanceof ReadEffect.Ask ask) {
         NodeId node = ask.primary();
         Siblings found = storesKey.test(node) ? VERSION : Siblings.NONE;

@@ -122,7 +122,7 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
     if (reply instanceof VnodeProtocol.VersionCreated created) {
       waits.endFirstStep(reply.from());
       apply(round.onVersionCreated(created.siblings(), reach));
-    } else {
+    } else if (reply instanceof VnodeProtocol.Stored) {
       apply(round.onStored(reply.from()));
     }
   }
