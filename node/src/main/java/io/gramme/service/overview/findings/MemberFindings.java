@@ -89,12 +89,18 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
         member.sinceMillis(),
         member.id() + " is unreachable" + (isDisplaced ? ": " + remark : "") + ".",
         effectOfLoss() + " If " + member.id() + " still runs, its own clients can fail." + waiting,
-        isDisplaced
-            ? "The rings exchange no data. Stop the node that has the wrong address or data directory. Then start "
-                + member.id()
-                + " of this ring:"
-            : adviceToStart(),
+        isDisplaced ? adviceBesideOtherRing() : adviceToStart(),
         cluster.commandLine().start(member));
+  }
+
+  /** The command lacks the member's run directory: its last report can be from the other node. */
+  private String adviceBesideOtherRing() {
+    return "The rings exchange no data. Stop the node that has the wrong address or data directory. Then start "
+        + member.id()
+        + " of this ring"
+        + (cluster.commandLine().hasPods()
+            ? ":"
+            : ", and add --run DIR if it has a run directory of its own:");
   }
 
   private String adviceToStart() {

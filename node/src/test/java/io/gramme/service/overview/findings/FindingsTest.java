@@ -9,6 +9,7 @@ import static io.gramme.service.overview.findings.Clusters.member;
 import static io.gramme.service.overview.findings.Clusters.move;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.core.model.NodeId;
 import io.gramme.documents.overview.Installation;
 import io.gramme.documents.overview.LastBackup;
@@ -111,6 +112,24 @@ class FindingsTest {
         "scripts/gramme start");
     assertThat(problem.members()).containsExactly("cat");
     assertThat(problem.sinceMillis()).isEqualTo(NOW - 5_000);
+  }
+
+  @Test
+  void remindsOfRunDirectoryBesideNodeOfAnotherRing() {
+    MemberState displaced =
+        new MemberState(
+            "cat",
+            "cat:1",
+            100,
+            Condition.UNREACHABLE,
+            NOW,
+            "",
+            0,
+            MemberReport.NONE,
+            Installation.DEFAULT,
+            "a node cat" + ProbeAnswer.OF_ANOTHER_RING + "cat:1");
+    assertThat(new Findings(cluster(ONE_DOWN, ANN, BOB, displaced)).problems().get(0).advice())
+        .contains("Stop the node", "--run DIR");
   }
 
   @Test
