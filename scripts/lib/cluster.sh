@@ -7,6 +7,17 @@ STATE=${GRAMME_DEV_STATE:-$ROOT/target/dev-cluster}
 # Whether the cluster was started with --secure.
 is_secure() { [ -e "$STATE/secure" ]; }
 
+# If a node of the cluster runs, as after the demo, prints its address and the command that shows its ring.
+name_dev_cluster() {
+  local each option=''
+  for each in "$STATE"/n*; do
+    node_pid "$each" >/dev/null || continue
+    [ "$(node_url "$each")" = http://127.0.0.1:8098 ] || option=$(printf ' --run %q' "$each")
+    say "The ring of scripts/dev-cluster runs at $(node_url "$each"). To show it: $(command_name) status --cluster$option"
+    return
+  done
+}
+
 # Exports the user of a cluster that was started with --secure, unless the environment names one.
 export_cluster_user() {
   # shellcheck disable=SC1091

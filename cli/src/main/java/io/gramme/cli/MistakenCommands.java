@@ -25,6 +25,10 @@ final class MistakenCommands {
       return Optional.of(
           "To watch a key: %1$s get --watch BUCKET/KEY%nTo follow a bucket: %1$s feed BUCKET --follow"
               .formatted(Program.NAME));
+    if (command.equals(Program.NAME) && (words.indexOf("keys") == 0 || words.indexOf("list") == 0))
+      return Optional.of(
+          "To list the buckets: %1$s ls%nTo list the keys of a bucket: %1$s ls BUCKET"
+              .formatted(Program.NAME));
     if (command.equals(Program.NAME) && words.indexOf("restart") == 0)
       return Optional.of("To restart the node: %1$s stop && %1$s start".formatted(Program.NAME));
     return Optional.empty();

@@ -53,6 +53,8 @@ class GrammeTest {
   @CsvSource({
     "changes orders, gramme feed BUCKET",
     "changes --type sets orders --follow, gramme feed BUCKET",
+    "keys orders, gramme ls BUCKET",
+    "list, gramme ls",
     "restart, gramme stop && ",
     "set greeting hello, gramme put BUCKET/KEY VALUE",
     "watch config/limits, gramme get --watch BUCKET/KEY",

@@ -1,5 +1,6 @@
 package io.gramme.cli.keys;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.session.Action;
@@ -13,10 +14,14 @@ import io.gramme.cli.session.ObjectPath;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
 import io.gramme.cli.terminal.Program;
+import io.gramme.cluster.buckets.BucketProperties;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.hc.core5.http.HttpStatus;
 
 /** The commands that update counters, sets and maps. */
 public final class DataTypeCommands {
@@ -51,7 +56,7 @@ public final class DataTypeCommands {
                 throw new IllegalArgumentException("the amount is a whole number, not " + amount);
               ObjectNode operation = NodeSession.document();
               operation.put(parsed.first(), new BigInteger(amount));
-              return update(session, parsed, operation.toString());
+              return update(session, parsed, "counter", operation.toString());
             },
             Action::confirmation)
         .with(KeyCommands.TYPE, EXPIRES_IN, KeyCommands.ENCODED);
@@ -70,7 +75,7 @@ public final class DataTypeCommands {
               ObjectNode operation = NodeSession.document();
               ArrayNode elements = operation.putArray(parsed.first() + "_all");
               parsed.arguments().stream().skip(2).forEach(elements::add);
-              return update(session, parsed, operation.toString());
+              return update(session, parsed, "set", operation.toString());
             },
             Action::confirmation)
         .withExample("set remove posts/post-1 sport --type sets")
@@ -88,7 +93,7 @@ public final class DataTypeCommands {
             (session, parsed) -> {
               String usage = "map update BUCKET/KEY JSON, with the JSON in single quotes";
               require(parsed, 3, usage, "update");
-              return update(session, parsed, lastArgument(parsed, usage));
+              return update(session, parsed, "map", lastArgument(parsed, usage));
             },
             Action::confirmation)
         .with(KeyCommands.TYPE, EXPIRES_IN, KeyCommands.ENCODED);
@@ -107,7 +112,8 @@ public final class DataTypeCommands {
     return parsed.arguments().get(2);
   }
 
-  private static NodeResponse update(NodeSession session, ParsedArguments parsed, String operation)
+  private static NodeResponse update(
+      NodeSession session, ParsedArguments parsed, String kind, String operation)
       throws NodeUnreachableException {
     ObjectPath path =
         ObjectPath.ofKey(
@@ -116,11 +122,40 @@ public final class DataTypeCommands {
         ObjectRequest.of("POST", path.dataTypePath())
             .with("Content-Type", "application/json")
             .with(operation.getBytes(StandardCharsets.UTF_8));
-    Optional<String> seconds = parsed.option(EXPIRES_IN.name());
-    if (seconds.isPresent()) request = request.with("X-Gramme-Expires-In", seconds.get());
-    ObjectResponse response = session.exchange(request);
-    return response.isDone()
-        ? NodeResponse.of(NodeSession.document("done", "Updated " + path + "."))
-        : response.refusal();
+    ObjectResponse response = session.exchange(KeyCommands.withTtl(request, parsed));
+    if (response.isDone())
+      return NodeResponse.of(NodeSession.document("done", "Updated " + path + "."));
+    if (response.status() != HttpStatus.SC_FORBIDDEN) return response.refusal();
+    return adviceOnType(session, KeyCommands.typeOf(parsed), kind)
+        .map(advice -> NodeResponse.text(response.status(), advice))
+        .orElseGet(response::refusal);
+  }
+
+  /** Empty unless the node shows that the type has no datatype. A missing grant is a 403 too. */
+  private static Optional<String> adviceOnType(NodeSession session, String type, String kind) {
+    Map<String, String> kinds = kindsOfTypes(session);
+    if (!"".equals(kinds.get(type))) return Optional.empty();
+    List<String> fitting =
+        kinds.keySet().stream().filter(name -> kinds.get(name).equals(kind)).toList();
+    String remedy =
+        fitting.isEmpty()
+            ? "Create a type for %1$ss, and name it with --type: %2$s types create %1$ss datatype=%1$s"
+                .formatted(kind, Program.NAME)
+            : "Name a type for %ss with --type: %s".formatted(kind, String.join(", ", fitting));
+    return Optional.of("The bucket type " + type + " has no datatype. " + remedy);
+  }
+
+  /** The datatype of each type, or an empty text. No types if the node does not show them. */
+  private static Map<String, String> kindsOfTypes(NodeSession session) {
+    Map<String, String> kinds = new TreeMap<>();
+    try {
+      for (JsonNode each : session.brief().get("/admin/bucket-types").tree().path("types"))
+        kinds.put(
+            each.path("name").asText(),
+            each.path("props").path(BucketProperties.DATA_TYPE).asText());
+    } catch (NodeUnreachableException e) {
+      // The refusal of the update decides the exit code.
+    }
+    return kinds;
   }
 }

@@ -16,6 +16,7 @@ import io.gramme.cli.session.ObjectResponse;
 import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.LocalFile;
 import io.gramme.cli.terminal.Quantity;
+import io.gramme.core.model.Lifetime;
 import java.net.URLConnection;
 import java.util.ArrayList;
 import java.util.List;
@@ -233,8 +234,7 @@ public final class KeyCommands {
             .with(value);
     request = IndexEntries.parse(parsed.values(INDEX)).addedTo(request);
     request = Revisions.withCondition(request, parsed);
-    Optional<String> expires = parsed.option(EXPIRES_IN.name());
-    if (expires.isPresent()) request = request.with("X-Gramme-Expires-In", expires.get());
+    request = withTtl(request, parsed);
     request = withContext(request, parsed);
     boolean printsRevision = parsed.has(Revisions.PRINT.name());
     if (printsRevision)
@@ -347,6 +347,17 @@ public final class KeyCommands {
 
   public static String typeOf(ParsedArguments parsed) {
     return parsed.option(TYPE.name()).orElse(ObjectPath.DEFAULT_TYPE);
+  }
+
+  /** Adds the TTL of the option, if it is given. The error of a node would name only its header. */
+  static ObjectRequest withTtl(ObjectRequest request, ParsedArguments parsed) {
+    Optional<String> seconds = parsed.option(EXPIRES_IN.name());
+    if (seconds.isEmpty()) return request;
+    if (Lifetime.parse(seconds.get().strip()).isEmpty())
+      throw new IllegalArgumentException(
+          "--ttl (--expires-in) is a number of seconds from 0 to %d, not %s. For 30 minutes: --ttl 1800"
+              .formatted(Lifetime.MAX_SECONDS, seconds.get()));
+    return request.with("X-Gramme-Expires-In", seconds.get());
   }
 
   /** Returns the query: options that are parameters of the same name, and an optional parameter. */

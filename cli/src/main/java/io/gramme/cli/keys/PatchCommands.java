@@ -118,8 +118,7 @@ public final class PatchCommands {
     String query = KeyCommands.query(parsed, parsed.has(PRINT.name()) ? "returnbody=true" : "");
     ObjectRequest request =
         ObjectRequest.of("PATCH", KeyCommands.objectPath(parsed).keyPath() + query);
-    Optional<String> seconds = parsed.option(KeyCommands.EXPIRES_IN.name());
-    return seconds.map(it -> request.with("X-Gramme-Expires-In", it)).orElse(request);
+    return KeyCommands.withTtl(request, parsed);
   }
 
   private static ObjectResponse send(

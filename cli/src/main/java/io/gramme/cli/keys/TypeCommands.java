@@ -93,7 +93,7 @@ public final class TypeCommands {
     ObjectRequest request = ObjectRequest.of("POST", "/types/" + type);
     EnrolmentWait wait = new EnrolmentWait(session, waitOf(parsed));
     NodeResponse created =
-        store(session, request, properties, "The bucket type " + parsed.second() + " exists");
+        store(session, request, properties, "Created the bucket type " + parsed.second());
     return created.isDone() && isConsistent(properties) ? afterEnrolment(created, wait) : created;
   }
 
@@ -208,12 +208,21 @@ public final class TypeCommands {
     ObjectNode properties = NodeSession.document();
     for (String each : changes) {
       int equals = each.indexOf('=');
-      if (equals < 1) throw new IllegalArgumentException("NAME=VALUE, not " + each);
+      if (equals < 1)
+        throw new IllegalArgumentException("NAME=VALUE, not " + each + meaningOf(each));
       String name = each.substring(0, equals);
       if (properties.has(name)) throw new IllegalArgumentException(name + " stands more than once");
       properties.set(name, value(name, each.substring(equals + 1)));
     }
     return properties;
+  }
+
+  /** The advice for a word that stands for a property; empty for other words. */
+  private static String meaningOf(String word) {
+    if (word.matches("(gramme_)?consistent")) return ". Did you mean gramme_consistent=true?";
+    return DataType.parse(word).filter(DataType::isForKeys).isPresent()
+        ? ". Did you mean datatype=" + word + "?"
+        : "";
   }
 
   private static JsonNode value(String name, String text) {

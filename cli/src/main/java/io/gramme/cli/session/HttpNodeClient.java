@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.hc.core5.http.HttpStatus;
+import org.apache.hc.core5.http.ParseException;
 
 /**
  * Sends each request over a connection of its own, except those that {@link IdleConnections} suit.
@@ -120,6 +121,8 @@ public record HttpNodeClient(
   }
 
   private static String reason(IOException failure) {
+    if (failure.getCause() instanceof ParseException)
+      return " in HTTP. This may be its Protocol Buffers port (8087 by default). Name its HTTP port (8098 by default)";
     String text = failure.getMessage() == null ? "" : ": " + failure.getMessage();
     if (text.contains("certification path"))
       return ": no trusted CA has signed its certificate. Name the CA of the ring with --ca FILE";

@@ -80,7 +80,7 @@ class ConsistentCommandsTest {
     runner.nodes.respond("POST h1:8098/types/names", CommandRunner.response(204, ""));
     runner.nodes.respond(OVERVIEW, 200, "{\"ring\":{\"missing_votes\":0}}");
     assertThat(run("types create names gramme_consistent=true")).isZero();
-    assertThat(runner.out()).isEqualTo("The bucket type names exists. All its replicas vote.\n");
+    assertThat(runner.out()).isEqualTo("Created the bucket type names. All its replicas vote.\n");
   }
 
   @Test

@@ -65,6 +65,27 @@ class DataTypeCommandsTest {
         .contains("X-Gramme-Expires-In: 60");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "counter increment b/k 1 | default has no datatype. Name a type for counters with --type: likes, visits",
+        "set add b/k x | and name it with --type: gramme types create sets datatype=set",
+        "counter increment b/k 1 --type visits | refused by the node"
+      })
+  void namesTypesThatFit(String command, String advice) {
+    runner.nodes.rejectAll(403, "refused by the node");
+    runner.nodes.respond(
+        "GET h1:8098/admin/bucket-types",
+        200,
+"""
+{"types":[{"name":"default","props":{}},{"name":"visits","props":{"datatype":"counter"}},
+ {"name":"likes","props":{"datatype":"counter"}},{"name":"users","props":{"datatype":"map"}}]}
+""");
+    assertThat(runner.run(command.split(" "))).isEqualTo(1);
+    assertThat(runner.err().replace("scripts/", "")).endsWith(advice + "\n");
+  }
+
   @Test
   void showsRefusalOfNode() {
     runner.nodes.rejectAll(403, "the bucket type has no datatype");

@@ -30,6 +30,14 @@ class KeyCommandsTest {
 
   private final CommandRunner runner = new CommandRunner();
 
+  @ParameterizedTest
+  @ValueSource(strings = {"put b/k v", "renew b/k", "counter increment b/k 1"})
+  void namesOptionAndUnitOfInvalidTtl(String command) {
+    assertThat(runner.run((command + " --ttl 30m").split(" "))).isEqualTo(2);
+    assertThat(runner.err()).contains("--ttl", "seconds", "not 30m");
+    assertThat(runner.nodes.requests()).isEmpty();
+  }
+
   private void respondWithSiblings() {
     runner.nodes.respond(
         "GET " + CART,

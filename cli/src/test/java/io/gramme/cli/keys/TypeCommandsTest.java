@@ -63,6 +63,21 @@ class TypeCommandsTest {
   }
 
   @Test
+  void saysThatItHasCreatedType() {
+    runner.nodes.respond("POST h1:8098/types/logs", 204, "");
+    assertThat(runner.run("types", "create", "logs")).isZero();
+    assertThat(runner.out()).isEqualTo("Created the bucket type logs.\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"consistent, gramme_consistent=true", "counter, datatype=counter"})
+  void namesPropertyForSingleWord(String word, String property) {
+    assertThat(runner.run("types", "create", "locks", word)).isEqualTo(2);
+    assertThat(runner.err()).contains(property);
+    assertThat(runner.nodes.requests()).isEmpty();
+  }
+
+  @Test
   void resetsABucket() {
     runner.nodes.respond("DELETE " + PROPS, 204, "");
     assertThat(runner.run("props", "b", "--reset")).isZero();

@@ -7,9 +7,11 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
 class HttpNodeClientTest {
@@ -44,6 +46,26 @@ class HttpNodeClientTest {
           .isEqualTo("POST application/json {'seed':'h1:1'}");
     } finally {
       node.stop(0);
+    }
+  }
+
+  @Test
+  void namesProtocolBuffersPortIfResponseIsNotHttp() throws Exception {
+    byte[] errorFrame = {0, 0, 0, 7, 0, 0x0a, 2, 'n', 'o', 0x10, 0};
+    try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      FutureTask<byte[]> node =
+          new FutureTask<>(
+              () -> {
+                try (Socket client = port.accept()) {
+                  client.getOutputStream().write(errorFrame);
+                  return client.getInputStream().readAllBytes();
+                }
+              });
+      new Thread(node).start();
+      NodeSession session = new NodeSession(CLIENT, "127.0.0.1:" + port.getLocalPort());
+      assertThatThrownBy(() -> session.get("/admin/ring"))
+          .isInstanceOf(NodeUnreachableException.class)
+          .hasMessageContainingAll("Protocol Buffers port", "HTTP port");
     }
   }
 
