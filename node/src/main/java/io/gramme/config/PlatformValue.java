@@ -83,6 +83,7 @@ record PlatformValue(SettingValue setting, Optional<ConfigValue> standard) {
     return QUANTITIES.stream().anyMatch(form -> isReadable(config, form));
   }
 
+  @SuppressWarnings("ReturnValueIgnored") // Only the exception matters.
   private static boolean isReadable(Config config, BiFunction<Config, String, Object> form) {
     try {
       form.apply(config, "it");

@@ -104,7 +104,7 @@ final class Requests implements ConsensusHost, RequestActors<Requests.Actor> {
   void submit(ConsensusPlan plan, Duration timeout, Consumer<Decision> callback) {
     Consumer<Decision> forgetting =
         decision -> {
-          if (decision.equals(Decision.UNKNOWN))
+          if (decision.equals(Decision.Refused.UNKNOWN))
             consensus.submit(plan, timeout, Trace.NONE, callback);
           else callback.accept(decision);
         };

@@ -147,7 +147,7 @@ class RedisConcurrencyTest {
   @Test
   void neverRepeatsChangeWithUnknownOutcome() {
     server.interceptor =
-        (method, key, request) -> request.get().thenApply(lost -> Decision.UNKNOWN);
+        (method, key, request) -> request.get().thenApply(lost -> Decision.Refused.UNKNOWN);
     assertThat(redis.calls("INCR s", "INCR s", "INCR s"))
         .allMatch(it -> it.startsWith("-ERR outcome unknown"));
     assertThat(other.call("GET s")).isEqualTo("3");

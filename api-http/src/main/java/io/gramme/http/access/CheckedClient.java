@@ -19,7 +19,9 @@ record CheckedClient(Client client, Decision.Allowed decision, RequestCheck chec
 
   /** The sender of a request that was checked; without a name for all others. */
   static Caller callerOf(Client client) {
-    return client instanceof CheckedClient checked ? checked.decision().caller() : Caller.NAMELESS;
+    return client instanceof CheckedClient checked
+        ? checked.decision().caller()
+        : Caller.Unknown.NAMELESS;
   }
 
   @Override

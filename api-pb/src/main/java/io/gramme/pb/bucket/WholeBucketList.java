@@ -23,7 +23,7 @@ final class WholeBucketList {
 
   /**
    * @param maxNameBytes the maximum size of all names; a longer list is rejected
-   * @param budget the memory budget for responses
+   * @param memory the memory budget for responses
    */
   WholeBucketList(NamePages pages, long maxNameBytes, ByteBudget.Reservation memory) {
     this.list = new WholeList(pages.into(this::add), maxNameBytes, memory);

@@ -16,7 +16,7 @@ public final class Call {
   private final Peer peer;
   private final ConnectionState state;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
-  private volatile Caller caller = Caller.NAMELESS;
+  private volatile Caller caller = Caller.Unknown.NAMELESS;
 
   /**
    * @param peer the sender

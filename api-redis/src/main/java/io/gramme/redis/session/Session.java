@@ -49,7 +49,7 @@ public final class Session {
   boolean isWatchRefused;
 
   /** The sender of the last checked command. Limits count by its user. */
-  volatile Caller caller = Caller.NAMELESS;
+  volatile Caller caller = Caller.Unknown.NAMELESS;
 
   /**
    * @param id the number of the connection in its process
@@ -112,7 +112,7 @@ public final class Session {
 
   void logIn(Credentials next) {
     credentials = next;
-    caller = Caller.NAMELESS;
+    caller = Caller.Unknown.NAMELESS;
   }
 
   void reset() {

@@ -101,7 +101,7 @@ public final class AccessCheck {
     if (new ClosedNode(status, nodes.get()).requiresProof(attempt)) return checkProof(attempt);
     boolean isEnforced = levels.access() == AccessLevel.ENFORCE;
     if (!attempt.peer().isEncrypted() && (isEnforced || levels.clients() == ClientLevel.REQUIRE)) {
-      audit.refused(attempt, Caller.NAMELESS, Reason.NOT_ENCRYPTED, true);
+      audit.refused(attempt, Caller.Unknown.NAMELESS, Reason.NOT_ENCRYPTED, true);
       return decided(NOT_ENCRYPTED);
     }
     boolean isBinding = isEnforced || nodes.get() == NodeLevel.REQUIRE && needs.isOnlyForNodes();
@@ -183,7 +183,7 @@ public final class AccessCheck {
               : unknown(name));
     }
     if (!(credentials instanceof Credentials.Given given))
-      return CompletableFuture.completedStage(Caller.NAMELESS);
+      return CompletableFuture.completedStage(Caller.Unknown.NAMELESS);
     return access
         .identify(given.name(), given.secret(), peer.address())
         .thenApply(found -> caller(given.name(), found, Caller.Proof.SECRET));

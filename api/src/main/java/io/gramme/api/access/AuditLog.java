@@ -83,7 +83,7 @@ public final class AuditLog {
 
   /** Adds a request that its port has rejected before the access check. */
   public void misdirected(Attempt attempt, int status) {
-    add(entry(attempt, Caller.NAMELESS, Change.UNNAMED, Outcome.REFUSED, status));
+    add(entry(attempt, Caller.Unknown.NAMELESS, Change.UNNAMED, Outcome.REFUSED, status));
   }
 
   /**

@@ -6,9 +6,6 @@ import java.util.Locale;
 /** The sender of a request, as its credentials show. */
 public sealed interface Caller {
 
-  /** A client that has not named itself, or was not asked to. */
-  Caller NAMELESS = new Unknown("");
-
   /** The proof of an identity. */
   enum Proof {
     SECRET,
@@ -28,7 +25,11 @@ public sealed interface Caller {
    * @param claimed the name in the credentials if a user has it; empty otherwise, because a client
    *     can send anything there, also a secret
    */
-  record Unknown(String claimed) implements Caller {}
+  record Unknown(String claimed) implements Caller {
+
+    /** A client that has not named itself, or was not asked to. */
+    public static final Caller NAMELESS = new Unknown("");
+  }
 
   /** The node cannot check the credentials now. */
   record Unchecked() implements Caller {}

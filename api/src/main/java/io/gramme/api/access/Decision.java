@@ -4,7 +4,7 @@ package io.gramme.api.access;
 public sealed interface Decision {
 
   /** The decision for a request that needs no check. */
-  Allowed UNCHECKED = new Allowed(Caller.NAMELESS, true, false);
+  Allowed UNCHECKED = new Allowed(Caller.Unknown.NAMELESS, true, false);
 
   /**
    * The port performs the request.

@@ -30,7 +30,8 @@ class AuditLogTest {
   }
 
   private void refuse(String bucket) {
-    log.refused(attempt(bucket, Permission.GET), Caller.NAMELESS, Decision.Reason.UNKNOWN, true);
+    log.refused(
+        attempt(bucket, Permission.GET), Caller.Unknown.NAMELESS, Decision.Reason.UNKNOWN, true);
   }
 
   private JsonNode onlyLine() throws Exception {
@@ -75,7 +76,7 @@ class AuditLogTest {
   @Test
   void recordsOnlyChangesThatMayHaveHappened() {
     for (RequestOutcome outcome : RequestOutcome.values())
-      log.changed(attempt("b", Permission.SET_BUCKET), Caller.NAMELESS, outcome);
+      log.changed(attempt("b", Permission.SET_BUCKET), Caller.Unknown.NAMELESS, outcome);
     log.write();
     assertThat(lines)
         .allMatch(line -> line.contains("\"outcome\":\"allowed\""))

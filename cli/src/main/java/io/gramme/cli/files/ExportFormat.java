@@ -12,6 +12,7 @@ import java.util.Map;
 interface ExportFormat {
 
   /** Keys and properties with every byte, as an import reads them. */
+  @SuppressWarnings("ClassInitializationDeadlock") // No other code creates this record.
   ExportFormat LINES = new Lines();
 
   /** The JSON object of each key on one line. */

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /** What a key contains, without dots and version vectors. */
 public sealed interface Content {
 
+  @SuppressWarnings("ClassInitializationDeadlock") // No other code creates this record.
   Content ABSENT = new Absent();
 
   /** One value without a time. */

@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 public sealed interface Expiry {
 
   /** No expiry. */
+  @SuppressWarnings("ClassInitializationDeadlock") // No other code creates this record.
   Expiry NEVER = new Never();
 
   /**

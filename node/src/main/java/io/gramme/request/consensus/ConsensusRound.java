@@ -202,7 +202,7 @@ public sealed interface ConsensusRound
 
     /** Even a rejected proposal may be stored: the rejection may concern a second copy. */
     static Step<ConsensusRound, ConsensusEffect> refused(ConsensusProgress progress, Refusal why) {
-      return with(progress.hasProposed() ? Decision.UNKNOWN : new Decision.Refused(why));
+      return with(progress.hasProposed() ? Decision.Refused.UNKNOWN : new Decision.Refused(why));
     }
 
     @Override

@@ -13,9 +13,6 @@ import java.util.List;
 /** The outcome of a request for a consistent key, whether it reads or writes. */
 public sealed interface Decision {
 
-  /** The write may take effect, at most once and perhaps later. */
-  Decision UNKNOWN = new Refused(new Refusal.OutcomeUnknown());
-
   /**
    * A majority has voted for what a read returns, or for what a write has proposed.
    *
@@ -46,7 +43,11 @@ public sealed interface Decision {
   record NothingToDelete() implements Decision {}
 
   /** The request has changed nothing, unless the refusal {@link Refusal#mayBeApplied}. */
-  record Refused(Refusal why) implements Decision {}
+  record Refused(Refusal why) implements Decision {
+
+    /** The write may take effect, at most once and perhaps later. */
+    public static final Decision UNKNOWN = new Refused(new Refusal.OutcomeUnknown());
+  }
 
   /** The outcome for one change of a batch. A refusal of the round applies to all. */
   default Decision ofChange(int index) {

@@ -134,7 +134,7 @@ sealed interface ForwardRound {
     @Override
     public Step<ForwardRound, Effect> onTimeout() {
       return Step.to(
-          new Finished(), kind == Kind.READ ? new RunHere() : new Reply(Decision.UNKNOWN));
+          new Finished(), kind == Kind.READ ? new RunHere() : new Reply(Decision.Refused.UNKNOWN));
     }
   }
 

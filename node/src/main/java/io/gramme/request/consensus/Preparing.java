@@ -93,7 +93,7 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
         return found.isChosen() ? Finished.with(own.get()) : keep(found, own.get(), now, mayWait);
       // The value may be built on the request's own, although it has no entry of it.
       if (writers.floor() >= progress.proposed().get(0).revision())
-        return Finished.with(Decision.UNKNOWN);
+        return Finished.with(Decision.Refused.UNKNOWN);
       // Each later version is built on this chosen one, so no lower proposal can take effect.
       if (attempt.ballot() == 0)
         return isOvertakenBy(found)

@@ -186,7 +186,7 @@ final class RoundRunner implements ConsensusEffect.Shell {
     leaveQueue();
     if (place.isTaken()) {
       explanation.shared();
-      apply(ConsensusRound.Finished.with(place.outcome().orElse(Decision.UNKNOWN)));
+      apply(ConsensusRound.Finished.with(place.outcome().orElse(Decision.Refused.UNKNOWN)));
     } else {
       explanation.timedOut();
       apply(round.onTimeout(now()));

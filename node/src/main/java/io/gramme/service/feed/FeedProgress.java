@@ -28,7 +28,7 @@ final class FeedProgress {
   private static final Place IN_OTHER_LOG = new Place(-1, LogPosition.BEGINNING);
 
   private final Cursor from;
-  private final FeedPlan plan;
+
   private final FeedRing ring;
   private final long nowMillis;
   private final int replicas;
@@ -40,7 +40,6 @@ final class FeedProgress {
 
   FeedProgress(Cursor from, FeedPlan plan, long nowMillis) {
     this.from = from;
-    this.plan = plan;
     this.nowMillis = nowMillis;
     ring = plan.ring();
     replicas = Math.min(from.replicas(), ring.replicas(plan.nVal()));

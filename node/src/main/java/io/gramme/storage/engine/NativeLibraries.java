@@ -82,6 +82,7 @@ final class NativeLibraries {
   }
 
   /** The factory loads the library when its class is initialized. */
+  @SuppressWarnings("ReturnValueIgnored")
   private static void initializeLevelDb() {
     JniDBFactory.factory.getClass();
   }

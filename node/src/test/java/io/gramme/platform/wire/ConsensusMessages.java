@@ -52,7 +52,7 @@ final class ConsensusMessages {
         new Withdrawn(ANN, 3),
         new Decided(ANN, 4, new Decision.Chosen(chosen), false),
         new Decided(ANN, 5, new Decision.NothingToDelete(), false),
-        new Decided(ANN, 6, Decision.UNKNOWN, false),
+        new Decided(ANN, 6, Decision.Refused.UNKNOWN, false),
         forward(change(RENEWAL, condition)),
         forward(change(new Patch.Merge(Blob.utf8("{}"), RENEWAL, 4_096), Condition.NONE)),
         forward(change(INCREMENT, Condition.NONE)),

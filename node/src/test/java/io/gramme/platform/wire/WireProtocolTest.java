@@ -365,7 +365,7 @@ class WireProtocolTest {
   private static List<WireMessage> messagesWithOptionalField() {
     return List.of(
         new ConsensusProtocol.Decided(
-            new ConsensusProtocol.Address(ANN, -7), 9, Decision.UNKNOWN, true),
+            new ConsensusProtocol.Address(ANN, -7), 9, Decision.Refused.UNKNOWN, true),
         new TermsOfNode(
             ANN,
             List.of(

@@ -77,7 +77,7 @@ class ChangeRoundTest {
   void leavesAllOutcomesUnknownAfterLaterRevision() {
     RoundFixture round = batch(true, "a", "b").attempt(5).vote(FOUND, A, B).timeout();
     round.attempt(7).vote(voted(version(6, 6, Value.text("y"))), A, B);
-    assertThat(round.decision().orElseThrow().ofChange(1)).isEqualTo(Decision.UNKNOWN);
+    assertThat(round.decision().orElseThrow().ofChange(1)).isEqualTo(Decision.Refused.UNKNOWN);
   }
 
   @Test

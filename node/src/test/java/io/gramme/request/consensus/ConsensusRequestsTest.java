@@ -220,8 +220,8 @@ class ConsensusRequestsTest {
     Address from = bob.expectMessageClass(Forward.class).from();
     origin.onMessage(new Confirm(AT_BOB, from.id()));
     bob.expectMessage(new Confirmed(from, AT_BOB.id()));
-    origin.onMessage(new Decided(AT_BOB, from.id(), Decision.UNKNOWN, false));
-    client.expectMessage(Decision.UNKNOWN);
+    origin.onMessage(new Decided(AT_BOB, from.id(), Decision.Refused.UNKNOWN, false));
+    client.expectMessage(Decision.Refused.UNKNOWN);
     assertThat(trace.whenEnded()).succeedsWithin(LONG);
     origin.onMessage(new Confirm(new Address(BOB, 8), from.id()));
     bob.expectMessage(new Withdrawn(from, 8));

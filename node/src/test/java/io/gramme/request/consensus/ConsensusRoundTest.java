@@ -246,7 +246,7 @@ class ConsensusRoundTest {
   void retryIsUnknownWhenItFindsLaterRevisionWithoutWriters() {
     RoundFixture write = outbidAfterProposal(Condition.NONE);
     write.attempt(12).vote(voted(version(11, 11, EGGS)), A, B);
-    assertThat(write.decision()).contains(Decision.UNKNOWN);
+    assertThat(write.decision()).contains(Decision.Refused.UNKNOWN);
     assertThat(write.proposals()).hasSize(1);
   }
 
@@ -261,7 +261,8 @@ class ConsensusRoundTest {
   @Test
   void writeIsUnknownWhenNoMajorityRespondsAfterProposal() {
     RoundFixture write = outbidAfterProposal(Condition.NONE).attempt(12);
-    assertThat(write.after(LIMITS.request()).timeout().decision()).contains(Decision.UNKNOWN);
+    assertThat(write.after(LIMITS.request()).timeout().decision())
+        .contains(Decision.Refused.UNKNOWN);
   }
 
   @Test

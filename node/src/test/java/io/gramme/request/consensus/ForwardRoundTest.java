@@ -67,7 +67,7 @@ class ForwardRoundTest {
   void confirmedWriteIsUnknownAndNotSentAgainAfterTimeout() {
     ForwardRound round = write(D).next().onConfirm(AT_A).next();
     assertThat(round.onUnreachable(A).and(ForwardRound::onTimeout).effects())
-        .containsExactly(new ShortenWait(), new Reply(Decision.UNKNOWN));
+        .containsExactly(new ShortenWait(), new Reply(Decision.Refused.UNKNOWN));
   }
 
   @Test

@@ -151,7 +151,7 @@ final class Client {
 
     origin.deliver(it -> new KeyValue(it).decide(key, operation(request), timeout, end));
     long waitMillis = origin.process().isPresent() ? timeout.toMillis() + PATIENCE_MILLIS : 1;
-    world.timeline.after(waitMillis, () -> end.accept(Decision.UNKNOWN));
+    world.timeline.after(waitMillis, () -> end.accept(Decision.Refused.UNKNOWN));
   }
 
   private static KeyOperation operation(Operation request) {
