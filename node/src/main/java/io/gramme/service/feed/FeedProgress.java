@@ -28,7 +28,6 @@ final class FeedProgress {
   private static final Place IN_OTHER_LOG = new Place(-1, LogPosition.BEGINNING);
 
   private final Cursor from;
-
   private final FeedRing ring;
   private final long nowMillis;
   private final int replicas;
