@@ -338,7 +338,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
   private Behavior<Command> onPublishDue(PublishDue message) {
     dependencies.clock().onTick();
     isPublishing = false;
-    cluster.spreadChange();
+    cluster.spreadChange(isReady, now());
     publish();
     checkSuspects();
     return this;

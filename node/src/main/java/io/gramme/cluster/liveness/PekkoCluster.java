@@ -1,5 +1,6 @@
 package io.gramme.cluster.liveness;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,15 +20,17 @@ import org.apache.pekko.cluster.MemberStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The Pekko cluster: its state as this node sees it, and changes of its members. Thread-safe. */
+/** The Pekko cluster: its state as this node sees it, and changes of its members. */
 final class PekkoCluster {
 
   private static final Logger LOG = LoggerFactory.getLogger(PekkoCluster.class);
 
   private final Cluster cluster;
+  private final GossipPace pace;
 
   PekkoCluster(ActorSystem<?> system) {
     this.cluster = Cluster.get(system);
+    this.pace = new GossipPace(cluster.settings().MonitoredByNrOfMembers());
   }
 
   static boolean isPresent(MemberStatus status) {
@@ -158,29 +161,26 @@ final class PekkoCluster {
   }
 
   /**
-   * Makes Pekko gossip now if a reachable member has not seen the last change of the cluster.
+   * Makes Pekko gossip, at the {@link GossipPace}, while a reachable member has not seen the last
+   * change of the cluster.
    *
    * <p>A message of Pekko's gossip contains a number of each member that has ever changed the
    * cluster. Without a change, Pekko therefore gossips seldom ({@code
    * pekko.cluster.gossip-interval}).
    */
-  void spreadChange() {
-    if (cluster.state().getSeenBy().containsAll(presentAddresses()) || isOnlySilence()) return;
-    cluster.clusterCore().tell(InternalClusterAction.GossipTick$.MODULE$, ActorRef.noSender());
+  void spreadChange(boolean isReady, long nowMillis) {
+    if (cluster.state().getSeenBy().containsAll(presentAddresses())) return;
+    List<MemberStatus> members = new ArrayList<>();
+    for (Member member : cluster.state().getMembers()) members.add(member.status());
+    if (pace.isDue(changeOf(members), members.size(), isReady, nowMillis))
+      cluster.clusterCore().tell(InternalClusterAction.GossipTick$.MODULE$, ActorRef.noSender());
   }
 
-  /**
-   * Whether a member is silent, no member joins or leaves, and this node monitors all others. Each
-   * member then notices the silence itself, so gossip would only add work at a bad moment.
-   */
-  private boolean isOnlySilence() {
-    boolean isSilent = false;
-    for (Member member : cluster.state().getMembers()) {
-      if (member.status() != MemberStatus.up()) return false;
-      if (member.address().equals(cluster.selfAddress())) continue;
-      if (!monitors(member.address())) return false;
-      isSilent |= !cluster.failureDetector().isAvailable(member.address());
-    }
-    return isSilent;
+  private static GossipPace.Change changeOf(List<MemberStatus> members) {
+    if (members.contains(MemberStatus.leaving()) || members.contains(MemberStatus.exiting()))
+      return GossipPace.Change.LEAVE;
+    return members.stream().allMatch(MemberStatus.up()::equals)
+        ? GossipPace.Change.NONE
+        : GossipPace.Change.JOIN_OR_REMOVAL;
   }
 }

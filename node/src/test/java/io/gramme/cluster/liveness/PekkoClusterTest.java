@@ -66,7 +66,7 @@ class PekkoClusterTest {
         .pollInterval(Duration.ofMillis(200))
         .until(
             () -> {
-              for (ActorTestKit kit : kits) new PekkoCluster(kit.system()).spreadChange();
+              for (ActorTestKit kit : kits) new PekkoCluster(kit.system()).spreadChange(false, 0);
               return condition.call();
             });
   }
