@@ -23,39 +23,49 @@ import java.util.Set;
 
 /**
  * The protocol that reaps tombstones of one partition after it has proven that no deleted value can
- * return.
+ * return. It runs at the owner, which is the first primary of the partition.
  *
  * <pre>
- *   begin ─► Counting ─no hints─► Confirming ─all store some─► Marking ─► Draining
- *               │                     ▲                                      │
- *               └──────► Searching ───┘                   Reaping ◄─ Rechecking
+ *   begin ─► Counting ─► Confirming ─► Marking ─► Draining ─► Rechecking ─► Reaping
+ *               │           ▲  │                     ▲
+ *               ▼           │  └─ without reap marks ┘
+ *           Searching ──────┘
  *
  *   each state can go to Finished
  * </pre>
  *
- * <p>A deleted value can return from a hint, from a replica without the tombstone, or from a
- * delayed message. The round therefore checks three things. No member stores hints for the
- * partition, or old records from a time when it was a primary. Each of the N primaries stores
- * exactly this tombstone, synced. All messages that a replica sent before it stored the tombstone
- * have passed their deadline, for which Draining waits. A failure ends the round, and a later round
- * tries again.
+ * <p>The round rules out five sources from which a deleted value could return:
+ *
+ * <ol>
+ *   <li>A hint. No member stores hints for the partition, or old records from a time when it was a
+ *       primary (Counting).
+ *   <li>A replica that has missed the delete. Each of the N primaries stores exactly this
+ *       tombstone, synced (Confirming). The round continues with the tombstones that all confirm.
+ *   <li>An old disk, which stores the value but not the tombstone. All members store a new {@link
+ *       ReapMark}, which that disk lacks (Marking).
+ *   <li>A removed node that still runs. The requests of the round raise the fences of the members,
+ *       which then reject messages from an earlier ring.
+ *   <li>A delayed message. All messages that a replica sent before it stored the tombstone have
+ *       passed their deadline (Draining).
+ * </ol>
  *
  * <p>If {@code n_val} was lowered, a key can have had more replicas than its tombstone records. If
  * members store keys with a larger replica count, the round first compares the partition with all
  * of them (Searching). A node with an old copy then receives the tombstone, which takes the replica
  * count of that copy.
  *
- * <p>The owner's ring can be outdated, and a new replica can store the value. Every member
- * therefore confirms, the others with no entries, and refuses if the partition moves in its own
- * ring. A move can begin between two confirmations, and copy the value from the primary that
- * confirms last. All members are therefore asked again before the tombstones are reaped.
+ * <p>The owner's ring can be outdated, so the value can be on a new replica that the owner does not
+ * know. Confirming therefore asks every member, and each refuses if the partition moves in its own
+ * ring. A member that is no primary gets an empty list of tombstones, and checks only that. A move
+ * can begin between two confirmations, and copy the value from the primary that confirms last. All
+ * members are therefore asked again before the tombstones are reaped (Rechecking).
  *
- * <p>A member can also return with an old disk, which stores the value but not the tombstone.
- * Before tombstones are reaped, all members therefore store a new {@link ReapMark}, which the old
- * disk lacks. A member with a later ring ends the round: a node that has joined would lack the mark
- * too. The rounds of a node share that mark ({@link SharedMarks}).
+ * <p>The round skips Marking if a participant runs a release without reap marks ({@link
+ * ReapPlan#storeMarks}). A member with a later ring ends Marking: a node that has joined would lack
+ * the mark too. The rounds of a node share one mark ({@link SharedMarks}).
  *
- * <p>Late and repeated replies have no effect.
+ * <p>A failure ends the round, and a later round tries again. Late and repeated replies have no
+ * effect.
  */
 public sealed interface ReapRound {
 
@@ -172,7 +182,11 @@ public sealed interface ReapRound {
     }
   }
 
-  /** Waits for the comparison of the owner's replica with all others that store records. */
+  /**
+   * Waits for the comparison of the owner's replica with all others that store records. A
+   * comparison can take longer than a reply, so this state uses the long timer of {@link
+   * AwaitDrained} as its timeout. It drains nothing.
+   */
   record Searching(ReapPlan plan) implements ReapRound {
 
     @Override
