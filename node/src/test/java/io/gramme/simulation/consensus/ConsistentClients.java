@@ -141,7 +141,7 @@ public final class ConsistentClients implements Clients {
 
   @Override
   public Optional<String> violation() {
-    // Row "the rest of a TTL".
+    // Row "a value before its TTL ends".
     long clocks = world.scenario.clockDifferenceMillis();
     return histories.stream()
         .flatMap(it -> Linearizability.violation(it, clocks).stream())

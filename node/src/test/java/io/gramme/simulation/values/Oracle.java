@@ -77,8 +77,8 @@ final class Oracle {
     Siblings siblings = copy.record().siblings();
     history.stored(at.id, siblings, durability);
     if (durability == Durability.SYNC && !copy.isHint()) history.syncedByReplica(siblings);
-    // Row "the rest of a TTL": a clock that is ahead may take a value for expired, but not by this
-    // much.
+    // Row "a value before its TTL ends": a clock that is ahead may take a value for expired, but
+    // not by this much.
     if (durability == Durability.OS)
       history.checkNotExpiredEarly(siblings, world.trueMillis() + MAX_WRONG_MILLIS);
   }
