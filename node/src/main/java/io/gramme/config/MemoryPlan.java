@@ -39,7 +39,7 @@ public record MemoryPlan(
   public String summary() {
     long engineBytes = engine.cacheBytes() + 2L * engine.writeBufferBytes();
     return ("up to %s of %s: heap %s, cache %s, write buffers 2 x %s, JVM and reserve %s;"
-            + " %d open tables, %d background threads")
+            + " at most %d open data files, %d background threads")
         .formatted(
             text(totalBytes),
             limit(),

@@ -94,7 +94,7 @@ final class ReplicaVerification {
       if (!scheduler.primaryPartitions().stream().allMatch(verified::isVerified)) return false;
       pending.forEach(repairLog.completed()::accept);
       pendingRepairs = List.copyOf(repairLog.pending().get());
-      LOG.info("Full repair completed: all replicas of this node are verified.");
+      LOG.info("This node has compared all its replicas with those of the other members.");
     } catch (StorageFailedException e) {
       LOG.warn("Cannot record the completed full repair, will retry: {}", e.getMessage());
     }

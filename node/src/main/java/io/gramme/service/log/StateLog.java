@@ -94,7 +94,7 @@ public final class StateLog {
     Admin.Readiness now = readiness.get();
     if (now.isReady() == isReady) return;
     isReady = now.isReady();
-    if (isReady) LOG.info("This node is ready.");
+    if (isReady) LOG.info("This node is ready as {}.", self);
     // A node that is no member has logged its reason with its membership status.
     else if (view.membershipStatus().mayServe())
       LOG.warn("This node is not ready: {}.", String.join("; ", now.reasons()));
