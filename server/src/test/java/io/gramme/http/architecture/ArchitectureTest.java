@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
@@ -23,10 +25,18 @@ import org.junit.jupiter.api.Test;
       "io.gramme.http",
       "io.gramme.process"
     },
-    importOptions = DoNotIncludeTests.class)
+    importOptions = ArchitectureTest.WithoutTests.class)
 @ArchTag("cluster")
 @Tag("cluster")
 class ArchitectureTest {
+
+  /** The fixtures of the ports come in test jars. */
+  static final class WithoutTests implements ImportOption {
+    @Override
+    public boolean includes(Location location) {
+      return new DoNotIncludeTests().includes(location) && !location.contains("-tests.jar");
+    }
+  }
 
   @ArchTest
   static final ArchRule packagesFormNoCycle =
@@ -150,8 +160,7 @@ class ArchitectureTest {
   void packagesOfCommandLineFormNoCycle() {
     packagesFormNoCycle.check(
         new ClassFileImporter()
-            .withImportOption(new DoNotIncludeTests())
-            .withImportOption(location -> !location.contains("-tests.jar"))
+            .withImportOption(new WithoutTests())
             .importPackages("io.gramme.cli"));
   }
 
@@ -162,9 +171,7 @@ class ArchitectureTest {
   @Test
   void onlyListedClassesUseInternalsOfPekko() {
     JavaClasses all =
-        new ClassFileImporter()
-            .withImportOption(new DoNotIncludeTests())
-            .importPackages("io.gramme");
+        new ClassFileImporter().withImportOption(new WithoutTests()).importPackages("io.gramme");
     assertThat(PekkoInternals.usedBy(all))
         .containsExactly(
             "ControlMessageSerializer: JacksonCborSerializer",
