@@ -26,7 +26,8 @@ public sealed interface ReadOutcome {
    *
    * @param siblings at least one version; {@link Siblings#isDeleted()} if all are tombstones
    * @param context covers all siblings, also those that last-write-wins hides
-   * @param holders fallbacks that returned hints which the answering primaries lack
+   * @param holders fallbacks, or new primaries of a moving partition, that returned versions which
+   *     the other primaries lack
    */
   record Found(Siblings siblings, Context context, List<NodeId> holders) implements ReadOutcome {
 

@@ -331,12 +331,17 @@ public record ReadProgress(
     return merged;
   }
 
-  /** The fallbacks that returned a version which the primaries' answers do not cover. */
+  /**
+   * The nodes that returned a version which the primaries' answers do not cover. While a partition
+   * moves, only its old primaries count, because a node that has missed the move asks only them.
+   */
   List<NodeId> holders() {
-    if (fallbacks.isEmpty()) return List.of();
+    List<Group> groups = plan.replicas().groups();
+    if (fallbacks.isEmpty() && groups.size() == 1) return List.of();
+    List<NodeId> oldPrimaries = groups.get(0).slots().stream().map(plan.primaries()::get).toList();
     VersionVector stored = VersionVector.EMPTY;
     for (Answer answer : answers)
-      if (answer.isPrimary()) stored = stored.join(answer.found().seen());
+      if (oldPrimaries.contains(answer.from())) stored = stored.join(answer.found().seen());
     List<NodeId> holders = new ArrayList<>();
     for (Answer answer : answers)
       if (!stored.covers(answer.found().seen())) holders.add(answer.from());

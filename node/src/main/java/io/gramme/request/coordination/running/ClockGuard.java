@@ -7,9 +7,13 @@ import io.gramme.core.model.Payload;
 import io.gramme.core.model.Value;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.Refusal;
+import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Keeps a disputed time from beginning or ending a lifetime. Other values stay available. */
+/**
+ * Keeps a disputed time from beginning or ending a lifetime, and from aging a token. Other values
+ * stay available.
+ */
 record ClockGuard(NodeTime time) {
 
   static final Refusal DISPUTED = new Refusal.NotReady(NodeTime.DISPUTED);
@@ -26,6 +30,14 @@ record ClockGuard(NodeTime time) {
     if (!time.isDisputed()) return callback;
     return outcome ->
         callback.accept(canExpire(outcome) ? new ReadOutcome.Refused(DISPUTED) : outcome);
+  }
+
+  /**
+   * The time before which a version may have been reaped. A clock that is ahead would let a new
+   * token pass without its write.
+   */
+  long reapableBeforeMillis(Duration grace) {
+    return time.earliestMillis() - grace.toMillis();
   }
 
   private static boolean canExpire(ReadOutcome outcome) {

@@ -131,7 +131,7 @@ public final class RunningRequests<A> {
 
   private ReadPlan withAgeOfToken(ReadPlan plan) {
     if (plan.awaited().isNone()) return plan;
-    return plan.withReapingBefore(nowMillis() - settings.tombstoneGrace().toMillis());
+    return plan.withReapingBefore(clockGuard.reapableBeforeMillis(settings.tombstoneGrace()));
   }
 
   public void onWrite(Coordinators.Write write) {

@@ -9,6 +9,7 @@ import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Token;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.quorum.Requirement;
+import io.gramme.core.quorum.Tally.Group;
 import io.gramme.core.quorum.Tally.Need;
 import io.gramme.platform.stats.FailedRequests.Cause;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
@@ -16,6 +17,7 @@ import io.gramme.request.coordination.Reach;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.ReadPlan;
 import io.gramme.request.coordination.Refusal;
+import io.gramme.request.coordination.ReplicaSet;
 import io.gramme.request.coordination.read.ReadEffect.Ask;
 import io.gramme.request.coordination.read.ReadEffect.AskAgain;
 import io.gramme.request.coordination.read.ReadEffect.AskForToken;
@@ -72,6 +74,31 @@ class ReadWithTokenTest extends ReadRoundFixture {
     hints(EVE, NEW);
     var found = (ReadOutcome.Found) ((Reply) step.effects().get(0)).outcome();
     assertThat(found.token()).isEqualTo(token(EVE));
+  }
+
+  /** A node that has missed the move takes the new primary for a fallback. */
+  @Test
+  void namesNewPrimaryInNextTokenWhileOldOneLacksVersion() {
+    assertThat(tokenOfMoveFromAnnToBob(OLD)).isEqualTo(token(BOB));
+    assertThat(tokenOfMoveFromAnnToBob(NEW).sources()).isEmpty();
+  }
+
+  private Token tokenOfMoveFromAnnToBob(Siblings atAnn) {
+    List<Group> groups = List.of(new Group(List.of(0)), new Group(List.of(1)));
+    var plan =
+        new ReadPlan(
+            CART,
+            7,
+            new ReplicaSet(List.of(ANN, BOB), groups, List.of(), 1),
+            List.of(),
+            List.of(new Need(Requirement.R, 1)),
+            new ReplicationPolicy(1, Reconciliation.KEEP_SIBLINGS),
+            true,
+            false);
+    step = ReadRound.begin(plan, ALL);
+    answer(ANN, atAnn);
+    answer(BOB, NEW);
+    return ((ReadOutcome.Found) ((Reply) step.effects().get(0)).outcome()).token();
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.gramme.core.causality.Context;
 import io.gramme.core.causality.DisputedTime;
 import io.gramme.core.causality.Dot;
 import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.NodeTime;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.causality.VersionVector;
@@ -13,6 +14,7 @@ import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
 import io.gramme.request.coordination.ReadOutcome;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -38,6 +40,24 @@ class ClockGuardTest {
     List.of(found(PLAIN), found(SESSION)).forEach(guard.guarding(outcomes::add));
     assertThat(outcomes)
         .containsExactly(found(PLAIN), new ReadOutcome.Refused(ClockGuard.DISPUTED));
+  }
+
+  @Test
+  void agesTokensByEarliestTime() {
+    var ahead =
+        new NodeTime() {
+          @Override
+          public long getAsLong() {
+            return 150_000;
+          }
+
+          @Override
+          public long earliestMillis() {
+            return 30_000;
+          }
+        };
+    assertThat(new ClockGuard(ahead).reapableBeforeMillis(Duration.ofSeconds(10)))
+        .isEqualTo(20_000);
   }
 
   private static ReadOutcome found(Value value) {
