@@ -114,6 +114,8 @@ public final class PeerView implements OwnDisk, ReapMarks.Disk {
     for (Machine peer : world.members.all()) {
       if (outdated.contains(peer)) {
         lose(peer.id, 0);
+      } else if (peer.isRemoved() && !machine.ring().participants().contains(peer.id)) {
+        forget(peer.id);
       } else if (answering.contains(peer) && now >= distrustedUntil.getOrDefault(peer.id, 0L)) {
         onAnswer(peer.id, now);
       } else if (now - lastAnswers.getOrDefault(peer.id, 0L) >= timeoutMillis) {
@@ -196,6 +198,11 @@ public final class PeerView implements OwnDisk, ReapMarks.Disk {
           });
     }
     report();
+  }
+
+  /** The product keeps no address of a node outside its ring, so it does not even suspect it. */
+  private void forget(NodeId peer) {
+    if (others.remove(peer) || suspectedSince.remove(peer) != null) report();
   }
 
   private void report() {
