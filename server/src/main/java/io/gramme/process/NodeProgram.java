@@ -213,6 +213,7 @@ public final class NodeProgram {
    * failure.
    */
   private static void awaitEnd(CompletableFuture<Integer> ended, List<NonBlockingOutput> outputs) {
+    if (!ended.isDone()) LOG.info("This process has received a signal to stop.");
     try {
       int exitCode = ended.get(STOP_SECONDS, TimeUnit.SECONDS);
       for (NonBlockingOutput each : outputs) each.drain(OUTPUT_TIMEOUT);
