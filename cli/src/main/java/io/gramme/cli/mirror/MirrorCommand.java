@@ -51,7 +51,9 @@ public final class MirrorCommand {
   private static final Option ONCE =
       Option.flag("--once", "End when the target has everything from before the start.");
   private static final Option RESYNC =
-      Option.flag("--resync", "With --once: list both rings, and replace or delete what differs.");
+      Option.flag(
+          "--resync",
+          "With --once: list both rings, and replace or delete what differs. A value that a client has written at the target stays.");
   private static final Option VERIFY =
       Option.flag("--verify", "Write nothing: compare both rings, and list the differences.");
 
