@@ -255,7 +255,7 @@ record VersionRules(
         inherited.retained(marks, agingMillis()).with(identity(), dot, isRemove);
   }
 
-  /** With last-write-wins, only a renewal needs a mark: it must recognize an expired copy. */
+  /** With last-write-wins, a mark only serves to recognize a copy that has expired. */
   private RequestMarks.Change ownMarkOf(Payload payload) {
     return payload instanceof Value value && value.expiry() instanceof Expiry.At
         ? (inherited, dot) -> RequestMarks.NONE.with(identity(), dot, false)
@@ -273,10 +273,15 @@ record VersionRules(
   private boolean hasCopyOf(Payload payload) {
     HybridTime time = identity().time().atLeastAfter(seen.latestTime());
     for (Version version : record.siblings().versions())
-      if (version.time().equals(time)
-          && (version.payload().equals(payload) || RenewedVersion.prolongs(version, payload)))
-        return true;
+      if (version.time().equals(time) && isCopy(version, payload)) return true;
     return false;
+  }
+
+  /** An expired copy has no value to compare, but the mark of its request. */
+  private boolean isCopy(Version version, Payload payload) {
+    return version.payload().equals(payload)
+        || RenewedVersion.prolongs(version, payload)
+        || version.isTombstone() && version.past().marks().contains(identity());
   }
 
   /** A version that the client has read needs no correction: the new one is later in any case. */

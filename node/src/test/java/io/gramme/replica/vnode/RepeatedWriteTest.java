@@ -259,6 +259,17 @@ class RepeatedWriteTest {
   }
 
   @Test
+  void createsNoVersionWhenCopyRunsAfterExpiry() {
+    begin(Reconciliation.LAST_WRITE_WINS);
+    Value session = OLD.expiring(new Expiry.At(nowMillis + 60_000));
+    running.run(first.repeated(), session);
+    Siblings expired = running.siblings().asOf(nowMillis + 60_001);
+    running.receive(expired);
+    running.run(first.repeated(), session);
+    assertThat(running.siblings()).isEqualTo(expired);
+  }
+
+  @Test
   void keepsSiblingThatHasExpiredOnlyByDisputedTime() {
     var rules = new RecordRules(20, 100, 1 << 20);
     begin(KEEP_SIBLINGS);
