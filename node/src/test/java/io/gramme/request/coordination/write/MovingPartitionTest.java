@@ -100,7 +100,7 @@ class MovingPartitionTest extends WriteRoundFixture {
     answer(BOB, Siblings.NONE);
     assertThat(read.effects()).isEmpty();
     answer(DAN, MADE);
-    assertThat(read.effects()).startsWith(found(ANN));
+    assertThat(read.effects()).startsWith(found(ANN, DAN));
   }
 
   @Test
@@ -253,9 +253,9 @@ class MovingPartitionTest extends WriteRoundFixture {
     read = read.next().onRingChanged(from);
   }
 
-  private static ReadEffect.Reply found(NodeId fastest) {
+  private static ReadEffect.Reply found(NodeId fastest, NodeId... holders) {
     return new ReadEffect.Reply(
-        new ReadOutcome.Found(MADE, new Context(MADE.seen(), fastest.value())));
+        new ReadOutcome.Found(MADE, new Context(MADE.seen(), fastest.value()), List.of(holders)));
   }
 
   private static WritePlan plan(ReplicaSet replicas, int synced, Need... needs) {
