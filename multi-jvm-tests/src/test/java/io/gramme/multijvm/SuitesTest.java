@@ -3,6 +3,7 @@ package io.gramme.multijvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,9 +20,10 @@ import org.junit.platform.suite.api.SelectClasses;
 /** Each class of this package runs in one part of the tests. */
 class SuitesTest {
 
-  private static final Set<String> PARTS =
-      Set.of(
-          "cluster", "upgrade", "ring", "outages", "ports", "security", "copies", "tools", "long");
+  private static final List<String> SHARDS =
+      List.of(between(".ci/run", "SHARDS=(", ")").split(" "));
+  private static final List<String> PARTS =
+      Stream.concat(SHARDS.stream(), Stream.of("cluster", "long")).toList();
   private static final Set<Class<?>> WITHOUT_NODES =
       Set.of(NamespacesTest.class, NetworkTest.class, SlowestTest.class, SuitesTest.class);
 
@@ -44,6 +46,30 @@ class SuitesTest {
     assertThat(withNodes)
         .filteredOn(each -> partsOf(each).contains("cluster"))
         .containsExactly(SoakTest.class);
+  }
+
+  /** A shard that one list lacks would run in the first tier, or never. */
+  @Test
+  void allListsNameTheShardsOfCi() {
+    assertThat(between("pom.xml", "<test.tags.later>", "<"))
+        .isEqualTo("cluster | " + String.join(" | ", SHARDS));
+    assertThat(between("pom.xml", "<regex>fixed|", "|long<")).isEqualTo(String.join("|", SHARDS));
+    assertThat(between(".ci/slowest", "SHARDS='", "'")).isEqualTo(String.join("|", SHARDS));
+    assertThat(between("docs/develop/testing.md", "| `fixed` |", "| `long` |").lines().skip(1))
+        .map(row -> row.split("`")[1])
+        .isEqualTo(SHARDS);
+  }
+
+  /** The text between two marks in a file of the project. */
+  private static String between(String file, String before, String after) {
+    try {
+      String text = Files.readString(Path.of("..", file));
+      assertThat(text).as(file).contains(before);
+      int start = text.indexOf(before) + before.length();
+      return text.substring(start, text.indexOf(after, start));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static boolean hasTests(Class<?> type) {
