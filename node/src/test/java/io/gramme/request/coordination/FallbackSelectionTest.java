@@ -21,6 +21,12 @@ class FallbackSelectionTest {
   }
 
   @Test
+  void selectsSixFallbacksForOneReplica() {
+    var single = new FallbackSelection(PRIMARIES.subList(0, 1), FALLBACKS);
+    assertThat(single.firstReachable(Set.copyOf(FALLBACKS))).isEqualTo(FALLBACKS.subList(0, 6));
+  }
+
+  @Test
   void selectsLocalNodeWhenIsolated() {
     NodeId last = FALLBACKS.get(199);
     assertThat(ALL.firstReachable(Set.of(last))).containsExactly(last);
