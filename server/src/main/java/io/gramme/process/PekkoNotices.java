@@ -7,6 +7,7 @@ import ch.qos.logback.core.spi.FilterReply;
 import io.gramme.cluster.liveness.HeartbeatDetector;
 import java.util.regex.Pattern;
 import org.slf4j.Marker;
+import org.slf4j.helpers.MessageFormatter;
 
 /**
  * Lowers Pekko's routine lines to DEBUG: all of level INFO, and the warnings that follow from the
@@ -49,7 +50,8 @@ final class PekkoNotices extends TurboFilter {
       Object[] arguments,
       Throwable cause) {
     // Logback also asks without a text, to learn whether a level is enabled.
-    if (format == null || !isRoutine(logger.getName(), level, format)) return FilterReply.NEUTRAL;
+    if (format == null || !isRoutine(logger.getName(), level, format, arguments))
+      return FilterReply.NEUTRAL;
     logger.log(
         marker,
         Logger.FQCN,
@@ -60,12 +62,18 @@ final class PekkoNotices extends TurboFilter {
     return FilterReply.DENY;
   }
 
-  private boolean isRoutine(String logger, Level level, String text) {
+  private boolean isRoutine(String logger, Level level, String format, Object[] arguments) {
     if (level != Level.INFO && level != Level.WARN) return false;
     // Pekko's failure detector logs under the name of its subclass.
     if (!logger.startsWith("org.apache.pekko.")
         && !logger.equals(HeartbeatDetector.class.getName())) return false;
-    if (level == Level.WARN) return ROUTINE_WARNING.matcher(text).find();
-    return !(showsDeadLetters && text.contains("dead letters encountered"));
+    if (level == Level.WARN) return ROUTINE_WARNING.matcher(format).find();
+    return !showsDeadLetters || !isDeadLetter(format, arguments);
+  }
+
+  /** Pekko passes the text of a warning as its format, but that of a notice as an argument. */
+  private static boolean isDeadLetter(String format, Object[] arguments) {
+    return MessageFormatter.basicArrayFormat(format, arguments)
+        .contains("dead letters encountered");
   }
 }

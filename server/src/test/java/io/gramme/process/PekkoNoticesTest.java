@@ -62,7 +62,8 @@ class PekkoNoticesTest {
 
   @Test
   void keepsDeadLettersOnlyOnRequest() {
-    Consumer<Logger> letter = log -> log.info("was not delivered. [1] dead letters encountered.");
+    Consumer<Logger> letter =
+        log -> log.info("{}", "was not delivered. [1] dead letters encountered.");
     assertThat(levels(PEKKO, letter)).containsExactly(Level.DEBUG);
     showsDeadLetters = true;
     assertThat(levels(PEKKO, letter)).containsExactly(Level.INFO);
