@@ -34,13 +34,13 @@ class ClusterSimulationTest {
   /** Where the search for a fault begins. It only saves time. */
   private static final Map<PlantedFault, Integer> SEARCH_FROM =
       Map.ofEntries(
-          Map.entry(PlantedFault.REUSE_DOT_AFTER_LOST_TAIL, 73),
+          Map.entry(PlantedFault.REUSE_DOT_AFTER_LOST_TAIL, 84),
           Map.entry(PlantedFault.REMOVE_HINT_ON_SENDING, 7),
           Map.entry(PlantedFault.REMOVE_CHANGED_HINT, 122),
           Map.entry(PlantedFault.REAP_WITH_HINTS_OUTSTANDING, 6),
           Map.entry(PlantedFault.SHARED_SYNC_SKIPS_EARLIER_WRITES, 3),
           Map.entry(PlantedFault.NO_FALLBACKS, 5),
-          Map.entry(PlantedFault.READ_DROPS_A_SIBLING, 42),
+          Map.entry(PlantedFault.READ_DROPS_A_SIBLING, 63),
           Map.entry(PlantedFault.WIPED_REPLICA_IS_VERIFIED, 20),
           Map.entry(PlantedFault.FOLLOW_MACHINE_CLOCK, 2),
           Map.entry(PlantedFault.LONELY_MEMBER_TRUSTS_ITS_CLOCK, 7),
@@ -50,14 +50,14 @@ class ClusterSimulationTest {
           Map.entry(PlantedFault.QUERY_ASKS_ONE_REPLICA, 22),
           Map.entry(PlantedFault.QUERY_DROPS_DISPUTED_ENTRIES, 16),
           Map.entry(PlantedFault.UNVERIFIED_REPLICA_ANSWERS_QUERIES, 68),
-          Map.entry(PlantedFault.TRUST_ENTRIES_AFTER_EARLIER_VERSION, 35),
+          Map.entry(PlantedFault.TRUST_ENTRIES_AFTER_EARLIER_VERSION, 71),
           Map.entry(PlantedFault.BATCH_COUNTS_UNASKED_REPLICA, 16),
-          Map.entry(PlantedFault.TOKEN_NAMES_NO_FALLBACK, 55),
+          Map.entry(PlantedFault.TOKEN_NAMES_NO_FALLBACK, 94),
           Map.entry(PlantedFault.TOKEN_NEVER_AGES, 3),
-          Map.entry(PlantedFault.NO_COMPARISON, 36),
+          Map.entry(PlantedFault.NO_COMPARISON, 69),
           Map.entry(PlantedFault.QUERY_PASSES_FENCE, 3),
-          Map.entry(PlantedFault.CLEANUP_DURING_SCAN_COUNTS, 283),
-          Map.entry(PlantedFault.FORMER_MEMBER_PASSES_FENCE, 22),
+          Map.entry(PlantedFault.CLEANUP_DURING_SCAN_COUNTS, 362),
+          Map.entry(PlantedFault.FORMER_MEMBER_PASSES_FENCE, 34),
           Map.entry(PlantedFault.IGNORE_SUSPECTED_NODES, 16),
           Map.entry(PlantedFault.NO_FENCE, 2));
 
