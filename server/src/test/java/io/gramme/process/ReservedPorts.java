@@ -11,12 +11,13 @@ import java.util.stream.IntStream;
 /**
  * Ports of the loopback interface that stay free until a test binds them. They lie below the ports
  * that the system assigns. This process listens at the port before each block until it ends, so
- * that no other test process takes the block.
+ * that no other test process takes the block. The range must thus have room for all starts of nodes
+ * in a part of the tests.
  */
 final class ReservedPorts {
 
-  private static final int LOWEST = 20_000;
-  private static final int HIGHEST = 30_000;
+  private static final int LOWEST = 10_000;
+  private static final int HIGHEST = 32_000;
   private static final int BLOCK = 1 + NodeSettings.PORTS_PER_NODE;
   private static final List<ServerSocket> LOCKS = new ArrayList<>();
 
