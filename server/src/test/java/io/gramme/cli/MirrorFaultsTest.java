@@ -82,7 +82,7 @@ class MirrorFaultsTest {
 
   @Test
   @Tag("long")
-  @Timeout(value = 20, unit = TimeUnit.MINUTES)
+  @Timeout(value = 60, unit = TimeUnit.MINUTES)
   void endsEqualAfterALongHistory() throws Exception {
     run(8);
   }

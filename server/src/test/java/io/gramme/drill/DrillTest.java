@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class DrillTest {
@@ -17,8 +19,10 @@ class DrillTest {
     assertThat(faults(work, "--seed", "104", "--steps", "16")).isEmpty();
   }
 
+  /** The timeout exceeds the drill's own limit, because JUnit deletes the worlds at a timeout. */
   @Test
   @Tag("long")
+  @Timeout(value = 70, unit = TimeUnit.MINUTES)
   void findsNoFaultInAnyPossiblePair(@TempDir Path work) {
     assertThat(faults(work, "--cover", "--worlds", "3", "--seconds", "3600")).isEmpty();
   }
