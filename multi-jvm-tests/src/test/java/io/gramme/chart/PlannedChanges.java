@@ -9,6 +9,8 @@ import java.util.concurrent.CompletableFuture;
 /** The cases in which an operator changes a healthy ring. */
 record PlannedChanges(Release ring, WritingClient client) {
 
+  private static final String NOT_READY = "This node is not ready";
+
   void repeatInstallation() {
     String state =
         "kubectl get pods -l app.kubernetes.io/component=node -o jsonpath='{..metadata.uid} {..restartCount}'";
@@ -26,8 +28,8 @@ record PlannedChanges(Release ring, WritingClient client) {
     assertThat(log).doesNotContain("scripts/gramme", "getHostAddress", "Other users can read");
     assertThat(
             log.lines()
-                .filter(it -> it.contains("NO_RING"))
-                .map(it -> it.substring(it.indexOf("NO_RING"))))
+                .filter(it -> it.contains(NOT_READY))
+                .map(it -> it.substring(it.indexOf(NOT_READY))))
         .isNotEmpty()
         .doesNotHaveDuplicates();
   }
