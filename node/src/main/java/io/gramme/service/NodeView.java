@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
  * The current state of the node for code outside of actors. Each part is published by the actor
@@ -57,7 +58,7 @@ public final class NodeView {
   private volatile boolean arePortsOpen;
   private volatile boolean isNewRing;
   private volatile AntiEntropyView antiEntropy = AntiEntropyView.NONE;
-  private volatile HintsView hints = HintsView.NONE;
+  private volatile Supplier<HintsView> hints = () -> HintsView.NONE;
 
   /** The view of a node whose actors have published nothing yet. */
   public NodeView(SteadyClock time, HybridClock clock, Optional<NodeTls> tls) {
@@ -271,13 +272,13 @@ public final class NodeView {
     return clock;
   }
 
-  public void publishHints(HintsView now) {
-    hints = now;
+  public void publishHints(Supplier<HintsView> source) {
+    hints = source;
   }
 
   /** The hints that this node stores. */
   public HintsView hints() {
-    return hints;
+    return hints.get();
   }
 
   /** The state of anti-entropy. */

@@ -18,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 
@@ -34,7 +35,7 @@ public final class Hints implements DamageReporter {
   /** The messages of all these actors, in the order in which they were sent. */
   private final Queue<Runnable> mail = new ArrayDeque<>();
 
-  private HintsView view = HintsView.NONE;
+  private Supplier<HintsView> view = () -> HintsView.NONE;
   private boolean isReading;
 
   Hints(NodeProcess process) {
@@ -63,16 +64,16 @@ public final class Hints implements DamageReporter {
   }
 
   HintsView view() {
-    return view;
+    return view.get();
   }
 
-  private void onView(HintsView view) {
+  private void onView(Supplier<HintsView> view) {
     this.view = view;
   }
 
   /** Whether the node has left, and has only hints that the ring refuses. */
   boolean areAllRefused() {
-    return view.hints() > 0 && view.document().deliverable() == 0;
+    return view().hints() > 0 && view().document().deliverable() == 0;
   }
 
   public HintStore store() {
@@ -81,7 +82,7 @@ public final class Hints implements DamageReporter {
 
   /** Whether it has completed its range repairs. After a failed write, one stays on the disk. */
   boolean hasRepaired() {
-    return !view.equals(HintsView.NONE) && view.pendingRepairs().isEmpty();
+    return !view().equals(HintsView.NONE) && view().pendingRepairs().isEmpty();
   }
 
   void onTick() {

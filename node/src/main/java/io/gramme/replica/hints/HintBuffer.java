@@ -67,6 +67,7 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
    * @param dependencies what all buffers share
    * @param budget the size of all hints of the node
    * @param usage the size of this target's hints
+   * @param board receives the state of the delivery
    * @param ref the actor that starts the buffers
    */
   record Dependencies(
@@ -74,6 +75,7 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
       NodeId target,
       HintBudget budget,
       HintUsage usage,
+      HintBoard board,
       ActorRef<HintBuffers.Command> ref) {}
 
   private static final Logger LOG = LoggerFactory.getLogger(HintBuffer.class);
@@ -83,12 +85,12 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
   private final NodeId target;
   private final HintBudget budget;
   private final HintUsage usage;
+  private final HintBoard board;
   private final ActorRef<HintBuffers.Command> ref;
   private final TargetHints targetHints;
   private final BufferPorts ports;
   private final HintDelivery delivery;
-  private long delivered;
-  private HintStatus.Target published = HintStatus.Target.NONE;
+  private long refusedAtLastTick;
 
   static Behavior<Command> create(Dependencies dependencies, HintHost<Command> host) {
     return Behaviors.setup(context -> new HintBuffer(context, dependencies, host));
@@ -101,6 +103,7 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
     target = given.target();
     budget = given.budget();
     usage = given.usage();
+    board = given.board();
     ref = given.ref();
     ActorRef<Command> self = host.self();
     targetHints =
@@ -221,10 +224,7 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
 
   private Behavior<Command> onWriteEnded(WriteEnded message) {
     usage.end(message.position(), message.isStored());
-    if (message.isRemoval() && message.isStored()) {
-      delivered++;
-      node.stats().count(Metric.HINTS_DELIVERED);
-    }
+    if (message.isRemoval() && message.isStored()) node.stats().count(Metric.HINTS_DELIVERED);
     return this;
   }
 
@@ -268,21 +268,21 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
         new HintStatus.Target(
             usage.hints(),
             usage.bytes(),
-            usage.hints() == 0 ? 0 : delivery.oldestMillis(),
-            delivered,
+            delivery.oldestMillis(),
+            usage.delivered(),
             targetHints.damaged().found(),
             delivery.refused().count(),
             delivery.isDelivering(),
             delivery.lastError(),
             delivery.nextAttemptMillis());
-    if (view.refused() > published.refused())
+    if (view.refused() > refusedAtLastTick)
       LOG.warn(
           "Hints for {}: {}. Their writes may be missing in the ring. Keys: {}",
           target,
           delivery.refused().text(),
           delivery.refused().keys());
-    if (!view.equals(published)) ref.tell(new HintBuffers.TargetChanged(target, view));
-    published = view;
+    refusedAtLastTick = view.refused();
+    board.describe(target, view);
     return this;
   }
 }

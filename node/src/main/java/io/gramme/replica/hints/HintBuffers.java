@@ -4,7 +4,6 @@ import io.gramme.cluster.liveness.Peers;
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
-import io.gramme.documents.HintStatus;
 import io.gramme.platform.admission.Admission;
 import io.gramme.platform.stats.Metric;
 import io.gramme.replica.hints.HintProtocol.CountHints;
@@ -34,10 +33,9 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -87,9 +85,6 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
    */
   record TargetCounted(NodeId target, boolean isComplete) implements Command {}
 
-  /** The state of a target's hints changed. */
-  record TargetChanged(NodeId target, HintStatus.Target view) implements Command {}
-
   /**
    * A replica other than the target stored a hint, so the target still lacks the write. The buffer
    * deletes the hint after the repair is recorded.
@@ -108,7 +103,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
    *     failed write
    * @param vnodes the vnodes of this node
    * @param fences adopt each ring before this actor receives it
-   * @param view receives each change of the state that operators see
+   * @param view receives once the source of the state that operators see
    */
   public record Dependencies(
       ThisNode node,
@@ -118,22 +113,21 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
       ActorRef<Admission.Command> admission,
       HintRules rules,
       Fences fences,
-      Consumer<HintsView> view) {}
+      Consumer<Supplier<HintsView>> view) {}
 
   private final Dependencies dependencies;
   private final HintHost<Command> host;
   private final ThisNode node;
   private final HintBudget budget;
+  private final HintBoard board;
   private final RangeRepairEffects repairEffects;
   private final RangeRepairs rangeRepairs;
   private final Map<NodeId, ActorRef<HintBuffer.Command>> buffers = new HashMap<>();
-  private final SortedMap<NodeId, HintStatus.Target> targets = new TreeMap<>();
   private final Set<NodeId> uncounted = new HashSet<>();
   private boolean isComplete = true;
   private Peers peers = Peers.NONE;
   private Optional<Ring> ring = Optional.empty();
   private Optional<ClusterView> cluster = Optional.empty();
-  private HintsView published = HintsView.NONE;
 
   /**
    * The behavior has the type {@code Object}, because {@link HintProtocol.Command} is sealed and
@@ -168,7 +162,9 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
     this.host = host;
     this.dependencies = dependencies;
     this.node = dependencies.node();
-    this.budget = new HintBudget(dependencies.rules().settings().bytesLimit());
+    long bytesLimit = dependencies.rules().settings().bytesLimit();
+    this.budget = new HintBudget(bytesLimit);
+    this.board = new HintBoard(budget, bytesLimit);
     ActorRef<Command> self = host.self();
     this.repairEffects =
         new RangeRepairEffects(
@@ -194,6 +190,9 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
               e);
       isComplete = false;
     }
+    board.setPendingRepairs(rangeRepairs.byTarget());
+    board.setCounting(isCounted(), !uncounted.isEmpty());
+    dependencies.view().accept(board);
   }
 
   @Override
@@ -203,7 +202,6 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
         .onMessage(PeersChanged.class, this::onPeersChanged)
         .onMessage(RingChanged.class, this::onRingChanged)
         .onMessage(TargetCounted.class, this::onTargetCounted)
-        .onMessage(TargetChanged.class, this::onTargetChanged)
         .onMessage(PendingRepairFound.class, this::onPendingRepairFound)
         .onMessage(DamageFound.class, this::onDamageFound)
         .onMessage(RepairWritten.class, this::onRepairWritten)
@@ -353,11 +351,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
   private Behavior<Command> onTargetCounted(TargetCounted message) {
     uncounted.remove(message.target());
     isComplete &= message.isComplete();
-    return this;
-  }
-
-  private Behavior<Command> onTargetChanged(TargetChanged message) {
-    targets.put(message.target(), message.view());
+    board.setCounting(isCounted(), !uncounted.isEmpty());
     return this;
   }
 
@@ -380,6 +374,8 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
   }
 
   private Behavior<Command> onRepairWritten(RepairWritten message) {
+    // From now on, a buffer can delete the hint that this repair replaces.
+    board.setPendingRepairs(rangeRepairs.byTarget());
     rangeRepairs.onWritten(message.range(), message.number(), message.isWritten());
     return this;
   }
@@ -396,16 +392,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
         .filter(it -> it.isDeparting() && isCounted() && budget.isEmpty())
         .ifPresent(it -> dependencies.fences().onHintsDelivered(it.ring().id()));
     sendToBuffers();
-    HintsView view =
-        new HintsView(
-            isCounted(),
-            !uncounted.isEmpty(),
-            targets,
-            rangeRepairs.byTarget(),
-            budget.bytes(),
-            dependencies.rules().settings().bytesLimit());
-    if (!view.equals(published)) dependencies.view().accept(view);
-    published = view;
+    board.setPendingRepairs(rangeRepairs.byTarget());
     return this;
   }
 
@@ -430,7 +417,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
     if (known != null) return known;
     var given =
         new HintBuffer.Dependencies(
-            dependencies, target, budget, new HintUsage(budget), host.self());
+            dependencies, target, budget, board.add(target), board, host.self());
     if (!uncounted.contains(target)) given.usage().onNothingToCount();
     ActorRef<HintBuffer.Command> buffer = host.startBuffer(its -> HintBuffer.create(given, its));
     buffers.put(target, buffer);

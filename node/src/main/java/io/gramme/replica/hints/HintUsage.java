@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The exact number and size of one target's hints, also while writes are in flight.
@@ -16,7 +17,7 @@ import java.util.TreeSet;
  * <p>After a failed write the content on disk is uncertain. It is certain again after another write
  * of the hint succeeds.
  *
- * <p>Not thread-safe.
+ * <p>One thread changes it. Any thread can read the numbers of hints, bytes and deliveries.
  */
 final class HintUsage {
 
@@ -39,7 +40,9 @@ final class HintUsage {
   private final HintBudget budget;
   private final Map<HintPosition, WriteState> writing = new HashMap<>();
   private final Map<Integer, Long> hints = new HashMap<>();
-  private long bytes;
+  private final AtomicLong total = new AtomicLong();
+  private final AtomicLong bytes = new AtomicLong();
+  private final AtomicLong delivered = new AtomicLong();
   private int uncertainHints;
   private boolean isCounted;
 
@@ -54,8 +57,7 @@ final class HintUsage {
    */
   void onCounted(HintCounter counter) {
     if (!isIdle()) throw new IllegalStateException("hints are being written");
-    budget.addStored(counter.bytes() - bytes);
-    bytes = counter.bytes();
+    budget.addStored(counter.bytes() - bytes.getAndSet(counter.bytes()));
     Set<Integer> partitions = new TreeSet<>(hints.keySet());
     partitions.addAll(counter.hints().keySet());
     for (int partition : partitions) {
@@ -93,7 +95,7 @@ final class HintUsage {
     long added = Math.max(0, after - state.reserved());
     if (!budget.reserve(added)) return false;
     if (state.reserved() == 0 && after > 0) addHint(position.partition());
-    bytes += added;
+    bytes.addAndGet(added);
     writing.put(
         position,
         new WriteState(state.reserved() + added, state.inFlight() + 1, after, state.isUncertain()));
@@ -116,18 +118,20 @@ final class HintUsage {
   private void release(HintPosition position, WriteState state) {
     long unused = state.reserved() - state.lastBytes();
     budget.release(unused);
-    bytes -= unused;
+    bytes.addAndGet(-unused);
     writing.remove(position);
     if (state.reserved() > 0 && state.lastBytes() == 0) removeHint(position.partition());
   }
 
   private void addHint(int partition) {
     budget.addHint(partition);
+    total.incrementAndGet();
     hints.merge(partition, 1L, Long::sum);
   }
 
   private void removeHint(int partition) {
     budget.removeHint(partition);
+    total.decrementAndGet();
     hints.computeIfPresent(partition, (p, count) -> count == 1 ? null : Long.valueOf(count - 1));
   }
 
@@ -159,10 +163,19 @@ final class HintUsage {
 
   /** The number of hints, with those being written or removed. */
   long hints() {
-    return hints.values().stream().mapToLong(Long::longValue).sum();
+    return total.get();
   }
 
   long bytes() {
-    return bytes;
+    return bytes.get();
+  }
+
+  /** A replica has confirmed a hint, whose removal now begins. */
+  void onDelivered() {
+    delivered.incrementAndGet();
+  }
+
+  long delivered() {
+    return delivered.get();
   }
 }

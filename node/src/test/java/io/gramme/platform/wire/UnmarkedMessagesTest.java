@@ -39,7 +39,7 @@ class UnmarkedMessagesTest {
       CatalogKeeper: PeersChanged RingCreated RingKnown RingMissing
       Coordinators: ChangeLimits PeersChanged Read Run Stop Write
       FeedCoordinator: CreatePage FindLogEnds
-      HintBuffers: Asked DamageFound PeersChanged PendingRepairFound RingChanged TargetChanged
+      HintBuffers: Asked DamageFound PeersChanged PendingRepairFound RingChanged
       HintBuffers: TargetCounted TickDue
       HintProtocol: CreateHintedVersion RequireRepair
       MaintenanceProtocol: BuildFields BuildIndexes Expire FindTombstones ScrubEntries

@@ -66,7 +66,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -98,7 +98,7 @@ class HintBuffersTest {
   @TempDir Path root;
   private Duration grace = Duration.ZERO;
   private final NodeStats stats = new NodeStats(0);
-  private final AtomicReference<HintsView> view = new AtomicReference<>(HintsView.NONE);
+  private volatile Supplier<HintsView> view = () -> HintsView.NONE;
   private final Fences fences = new Fences();
   private ActorTestKit kit;
   private DataDirectory directory;
@@ -166,7 +166,7 @@ class HintBuffersTest {
                     new HintRules(
                         settings, new RecordRules(20, 10, 1_000), grace, bucket -> bucketReplicas),
                     fences,
-                    view::set)),
+                    source -> view = source)),
             HintBuffers.PATH);
     adopt(RING);
   }
@@ -210,6 +210,25 @@ class HintBuffersTest {
     Awaitility.await().atMost(LONG).until(() -> count() == 0);
     Awaitility.await().atMost(LONG).until(() -> view.get().targets().get(BOB).delivered() == 1);
     assertThat(view.get().bytes()).isZero();
+  }
+
+  /** A backup of all members compares these numbers directly before and after its work. */
+  @Test
+  void showsHintAtItsAcknowledgementAndDeliveryAtItsRemoval() {
+    start(1 << 20);
+    storeHint(1, "milk");
+    assertThat(reply()).isEqualTo(new Stored(1, ANN));
+    assertThat(view.get().hints()).isEqualTo(1);
+    assertThat(view.get().mayHaveHintsFor(BOB)).isTrue();
+
+    setBobReachable(true);
+    Merge merge = merge();
+    merge.replyTo().tell(new Stored(merge.request(), BOB));
+    Awaitility.await()
+        .atMost(LONG)
+        .pollInterval(Duration.ofMillis(1))
+        .until(() -> storedSiblings().isEmpty());
+    assertThat(view.get().targets().get(BOB).delivered()).isEqualTo(1);
   }
 
   @Test
@@ -459,8 +478,10 @@ class HintBuffersTest {
     storeHint(1, "milk");
     reply();
     kit.stop(hints);
+    view = () -> HintsView.NONE;
     start(1 << 20);
     Awaitility.await().atMost(LONG).until(() -> view.get().isCounted());
+    assertThat(view.get().hints()).isEqualTo(1);
     assertThat(count()).isEqualTo(1);
     setBobReachable(true);
     assertThat(merge().siblings()).isEqualTo(sibling(1, "milk"));
