@@ -1,6 +1,8 @@
 package io.gramme.drill;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -16,6 +18,11 @@ import java.util.stream.Collectors;
 /** The model of the folder that all nodes of a world use for their backups. */
 final class BackupFolder {
 
+  /** The manual's pause between two series of backups, and its allowance for their size. */
+  private static final Duration PAUSE = Duration.ofSeconds(5);
+
+  private static final long BYTES_PER_SECOND = 4 << 20;
+
   final Path path;
 
   private final Transcript transcript;
@@ -24,10 +31,22 @@ final class BackupFolder {
   private final List<Backup> backups = new ArrayList<>();
 
   private int nights;
+  private boolean isLastOfRun = true;
+  private Instant pauseEnd = Instant.MIN;
 
   BackupFolder(Path path, Transcript transcript) {
     this.path = path;
     this.transcript = transcript;
+  }
+
+  /**
+   * Waits until new backups form another night. Without a run, the commands take backups in quick
+   * succession for one series, and a delete within a series can be lost.
+   */
+  void awaitNextNight(boolean isRun) {
+    while (!(isRun && isLastOfRun) && Instant.now().isBefore(pauseEnd))
+      Waiting.pause(Duration.between(Instant.now(), pauseEnd));
+    isLastOfRun = isRun;
   }
 
   /** Notes the files that a command has just made, which must be those of exactly these members. */
@@ -43,6 +62,12 @@ final class BackupFolder {
       found.add(id);
     }
     Fault.require(found.equals(Set.copyOf(ids)), "%s have new backups, not %s", found, ids);
+    long bytes = ids.stream().mapToLong(this::bytesOf).max().orElse(0);
+    pauseEnd = Instant.now().plus(PAUSE).plusSeconds(bytes / BYTES_PER_SECOND);
+  }
+
+  private long bytesOf(String id) {
+    return Folders.walk(path.resolve(id)).stream().mapToLong(it -> it.toFile().length()).sum();
   }
 
   /** Checks what {@code --keep} has deleted after a complete run. */

@@ -14,6 +14,7 @@ final class BackupSteps {
   /** Backs up all members that run. After a complete night, it verifies the folder. */
   static void backUp(Scene scene) {
     Ring ring = scene.ring();
+    scene.world().backups.awaitNextNight(!scene.is("one-by-one"));
     if (scene.is("one-by-one")) {
       Commands commands = scene.world().commands;
       // The manual forbids a pause between them.
@@ -33,6 +34,7 @@ final class BackupSteps {
 
   /** Backs up all members while one cannot write to its folder. */
   static void backUpWithFailure(Scene scene) {
+    scene.world().backups.awaitNextNight(true);
     String id = scene.victim();
     Path folder = Folders.create(scene.world().backups.path.resolve(id));
     Path away = scene.world().newPath("unavailable");
@@ -47,6 +49,7 @@ final class BackupSteps {
   }
 
   static void backUpOne(Scene scene, String id) {
+    scene.world().backups.awaitNextNight(false);
     scene.world().commands.run("backup --node %s", scene.ring().address(id)).requireDone();
     scene.world().backups.onBackups(scene.ring(), Night.Form.ONE_MEMBER, List.of(id));
   }
