@@ -27,6 +27,7 @@ import java.util.regex.Pattern;
 final class Sentences {
 
   private static final String PLAIN = "plain";
+  private static final String OVERVIEW = "/admin/overview";
 
   /** No sentence names more than five of them. */
   private static final Map<String, String> BUCKETS =
@@ -71,6 +72,17 @@ final class Sentences {
         assertThat(write(client, path.with("pw", "all"))).isTrue();
       keys.put(bucket, some);
     }
+    awaitFilledReplicas(jvms);
+  }
+
+  /**
+   * One bucket has raised its {@code n_val}. Until its new replicas are known to be filled, the
+   * overview also warns of failures that only keys from before the rise can have.
+   */
+  private static void awaitFilledReplicas(Jvms jvms) {
+    for (NodeProcess node : jvms.all())
+      Waiting.that(node + " knows that all replicas are filled")
+          .until(() -> !node.client().object(OVERVIEW).toString().contains("replicas_unfilled"));
   }
 
   private static void createCounters(Jvms jvms) {
@@ -124,7 +136,7 @@ final class Sentences {
     Waiting.that(node + " states what its clients receive")
         .untilAsserted(
             () -> {
-              Map<String, Object> overview = node.client().object("/admin/overview");
+              Map<String, Object> overview = node.client().object(OVERVIEW);
               if (!problem.isEmpty()) assertThat(overview.toString()).contains("kind=" + problem);
               Set<String> stated = stated(overview);
               observed.clear();
