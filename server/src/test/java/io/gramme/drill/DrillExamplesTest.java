@@ -33,6 +33,7 @@ class DrillExamplesTest {
         "a restored disk follows an empty one | 2008 restore-node/later/a/56 wipe/one/a/72 old-disk/latest/a/25",
         "a member gets the backup of a ring that runs | 1000 stop/one/a/52 restore-into/new/a/82 backup/all/b/7 restore-node/at-once/a/61",
         "a single backup follows a run and a reaping | 23 empty/plain/a/49 expire/values/a/20 restore-node/later/a/45 restore-into/new/a/82",
+        "a new mirror follows one that has ended | 7006 mirror/once/a/29 empty/plain/b/82 mirror/once/b/67 mirror/once/a/15",
       })
   void findsNoFaultInSequenceThatHadOne(String fault, String steps, @TempDir Path work) {
     assertThat(DrillTest.faults(work, "--replay", steps)).as(fault).isEmpty();

@@ -30,6 +30,7 @@ final class Mirrors {
       Fault.require(remedies < MAX_REMEDIES, "the remedies do not help: %s", outcome);
       world.audit(target.ring());
       resynchronizes |= followRemedy(source, target, outcome);
+      if (outcome.says("without --resync")) resynchronizes = false;
     }
     afterLastRun.put(target.ring().history, target.model().copy());
   }

@@ -91,7 +91,8 @@ record Link(Site source, Site target, Selection selection, MirrorFolder folder, 
   static CannotContinueException ended() {
     return new CannotContinueException(
         "The mirror has ended: an operator has run 'mirror end' at the target, whose clients may"
-            + " have written since. A new mirror needs empty buckets there, and a new folder.");
+            + " have written since. A new mirror needs empty buckets there, and a new folder."
+            + " Start it without --resync.");
   }
 
   /**
