@@ -102,8 +102,8 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
   }
 
   @Override
-  public void keepOutdated() {
-    blocking.execute(directory.keptData()::recordOutdated);
+  public void reportOutdated() {
+    directory.keptData().recordOutdated();
   }
 
   @Override

@@ -148,6 +148,12 @@ public final class DiskFaults {
     replace(Loss.EMPTY_DIRECTORY, Directory.empty(machine), machine.ring());
   }
 
+  /** The product warns that deleted keys can return from this disk. */
+  void onReportOfOutdatedData() {
+    if (!mayBeOutdated && !machine.isRemoved())
+      throw new ViolationException("I1: " + machine.id + " takes its latest disk for outdated");
+  }
+
   /** A version without indexes has written all records, while this one was stopped. */
   void runVersionWithoutIndexes() {
     world.count(Event.STARTS_AFTER_VERSION_WITHOUT_INDEXES, machine.id);

@@ -261,7 +261,9 @@ public final class PeerView implements OwnDisk, ReapMarks.Disk {
   }
 
   @Override
-  public void keepOutdated() {}
+  public void reportOutdated() {
+    machine.disks.onReportOfOutdatedData();
+  }
 
   @Override
   public boolean isParticipant() {

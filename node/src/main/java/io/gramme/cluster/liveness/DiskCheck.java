@@ -14,8 +14,9 @@ import org.slf4j.LoggerFactory;
  * Prevents a node with outdated data from using its peers until the data is set aside. It runs
  * before the node publishes any peer, and so before reads, repairs and reaping.
  *
- * <p>A disk is judged by the first members that answer. After a restore, these can have outdated
- * backups too, so each further member judges it again. Not thread-safe.
+ * <p>The first members that answer can be empty or outdated too, so each further member judges the
+ * disk again. By then, its data can have reached those first members, and the status warns. Not
+ * thread-safe.
  */
 public final class DiskCheck {
 
@@ -72,10 +73,10 @@ public final class DiskCheck {
         answers.stream().filter(it -> ring.participants().containsKey(it.id())).toList();
     boolean isRestored = disk.isRestored() || ring.identity().isOpen();
     // Read before the mark, because a new mark replaces the time.
-    boolean isJudged = (isRestored || !isCompared) && !disk.isCurrentByTime();
+    boolean isJudged = !disk.isCurrentByTime();
     DiskComparison comparison =
         new DiskComparison(disk.mark(), isRestored ? withEarlier(members, ring) : members);
-    DiskComparison.Age age = isRestored ? ageOfRestored(comparison, ring) : comparison.age();
+    DiskComparison.Age age = isRestored ? ageOfRestored(comparison, ring) : age(comparison);
     if (isJudged && !mayKeepData(age, comparison)) return false;
     isCompared |= age != DiskComparison.Age.UNKNOWN;
     hasUsedPeers |= !members.isEmpty();
@@ -119,6 +120,14 @@ public final class DiskCheck {
     return List.copyOf(sinceRestore.values());
   }
 
+  /** Once a disk has passed, the members that have answered no longer show who else needs it. */
+  private DiskComparison.Age age(DiskComparison comparison) {
+    DiskComparison.Age age = comparison.age();
+    return age == DiskComparison.Age.OUTDATED && isCompared
+        ? DiskComparison.Age.OUTDATED_LIKE_OTHERS
+        : age;
+  }
+
   /**
    * A node cannot wait once it has peers, because the Pekko cluster would show it to the others.
    */
@@ -148,7 +157,7 @@ public final class DiskCheck {
 
   private boolean keep(DiskComparison comparison, String reason) {
     keptBeside = comparison.agreed();
-    disk.keepOutdated();
+    disk.reportOutdated();
     LOG.warn(
         "Node {} has data from before deletes that its ring has reaped: reap mark {}, agreed mark"
             + " {}. It does not discard the data, because {}. Deleted keys may return",
@@ -161,6 +170,13 @@ public final class DiskCheck {
 
   private void setAside(DiskComparison comparison) {
     isEnding = true;
+    if (hasUsedPeers) {
+      // An empty member takes its mark from the newest member, whoever has filled it.
+      disk.reportOutdated();
+      LOG.warn(
+          "Other members can have copied outdated data from node {}. Deleted keys may return",
+          self);
+    }
     disk.setAside(
         "it stores the reap mark "
             + comparison.own().stored()

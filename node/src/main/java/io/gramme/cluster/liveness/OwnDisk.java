@@ -32,8 +32,11 @@ public interface OwnDisk {
   /** Rejects requests of clients until {@link #serve}. */
   void hold();
 
-  /** Records for the status that deleted keys can return from this disk. Does not block. */
-  void keepOutdated();
+  /**
+   * Records for the status that deleted keys can return from this disk. Blocks briefly, because a
+   * new mark or a restart then hides the cause.
+   */
+  void reportOutdated();
 
   /** Allows requests of clients: the disk was compared, or no member answers. */
   void serve();

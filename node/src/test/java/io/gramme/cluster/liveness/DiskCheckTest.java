@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DiskCheckTest {
 
@@ -198,6 +200,39 @@ class DiskCheckTest {
 
     assertThat(check.mayUsePeers(List.of(current(CAT)), RING)).isFalse();
     assertThat(disk.requests()).isOne();
+  }
+
+  /** The empty member takes its mark from the newest one, so nothing shows the age of its data. */
+  @Test
+  void reportsRestoredDataThatAnEmptyMemberCanHaveCopied() {
+    MemoryDisk disk = MemoryDisk.restored(OLD);
+    DiskCheck check = check(disk);
+    check.mayUsePeers(List.of(answer(BOB, ReapMark.NEW, true)), RING);
+
+    assertThat(check.mayUsePeers(List.of(current(CAT)), RING)).isFalse();
+    assertThat(disk.requests()).isOne();
+    assertThat(disk.warnings()).isOne();
+  }
+
+  @Test
+  void doesNotReportRestoredDataThatGoesBeforeItMeetsAPeer() {
+    MemoryDisk disk = MemoryDisk.restored(OLD);
+
+    assertThat(check(disk).mayUsePeers(List.of(current(CAT)), RING)).isFalse();
+    assertThat(disk.requests()).isOne();
+    assertThat(disk.warnings()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void keepsAndReportsSnapshotThatHasFirstMetAnEquallyOldOrEmptyMember(boolean isEmpty) {
+    MemoryDisk disk = new MemoryDisk(OLD);
+    DiskCheck check = check(disk);
+    check.mayUsePeers(List.of(answer(BOB, isEmpty ? ReapMark.NEW : OLD, isEmpty)), RING);
+
+    for (int i = 0; i < 2; i++) assertThat(check.mayUsePeers(List.of(current(CAT)), RING)).isTrue();
+    assertThat(disk.requests()).isZero();
+    assertThat(disk.warnings()).isOne();
   }
 
   @Test

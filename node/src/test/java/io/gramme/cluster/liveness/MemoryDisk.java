@@ -97,7 +97,7 @@ final class MemoryDisk implements OwnDisk {
   }
 
   @Override
-  public void keepOutdated() {
+  public void reportOutdated() {
     warnings++;
   }
 

@@ -63,7 +63,7 @@ record LossFindings(ClusterState cluster, RingHealth ring) {
         member.report().keptOutdatedMillis(),
         member.id()
             + " has started from a backup or disk that is older than those of other members.",
-        "It keeps this data, because the others can lack keys. Keys that were deleted since can have returned.",
+        "The ring can still have some of this data. Keys that were deleted since can have returned.",
         "Delete them again, or restore all members from one run of backup --all. "
             + end(KeptData.OUTDATED, member)
             + " Show how to restore:",
