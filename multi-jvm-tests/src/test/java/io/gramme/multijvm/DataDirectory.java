@@ -20,6 +20,15 @@ record DataDirectory(Path root) {
     return Integer.parseInt(field("starts"));
   }
 
+  /** The distance of the last Artery port from the base port. */
+  int portOffset() {
+    try {
+      return Integer.parseInt(Files.readString(root.resolve("port")).strip());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /** The id of the store's content, which changes after possible data loss. */
   String incarnation() {
     return field("incarnation");

@@ -96,7 +96,7 @@ class NodeLossTest {
   @Test
   void nodeWithSameAddressRejoinsWhileAnotherIsDown() {
     // The port of the start after the next one must exist in the test network too.
-    while (second.starts() % Ports.PER_NODE >= Ports.PER_NODE - 2) {
+    while (second.disk().portOffset() >= Ports.PER_NODE - 2) {
       second.kill();
       JVMS.startAll();
     }

@@ -173,17 +173,8 @@ final class NodeProcess {
    */
   void startAtThePortOf(Map<String, Object> before) {
     int port = AddressFromURIString.parse((String) before.get("address")).getPort().get();
-    int offset = (int) ((startsOf(before) + 1) % Ports.PER_NODE);
+    int offset = (disk().portOffset() + 1) % Ports.PER_NODE;
     launch(launcher, id, List.of("-Dgramme.artery.base-port=" + (port - offset)));
-  }
-
-  /** The number of starts, as the node counts them. */
-  long starts() {
-    return startsOf(self());
-  }
-
-  private static long startsOf(Map<String, Object> self) {
-    return ((Number) self.get("start_count")).longValue();
   }
 
   /** Starts a process with the ports of this node and the id of another. */

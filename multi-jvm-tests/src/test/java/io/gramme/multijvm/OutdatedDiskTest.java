@@ -2,10 +2,8 @@ package io.gramme.multijvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.storage.FirstStart;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -64,11 +62,7 @@ class OutdatedDiskTest {
     for (ObjectPath path : paths) put(path, "newer");
 
     third.stop();
-    int since = third.disk().starts();
     third.disk().copy(copy);
-    // The start count follows the clock in steps of 16 s.
-    Waiting.that("the next start has another start count")
-        .until(() -> new FirstStart(Instant.now()).count() >= since + 16);
     JVMS.startAll();
     for (ObjectPath path : paths)
       Waiting.that(path + " is written")

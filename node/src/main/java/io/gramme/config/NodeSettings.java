@@ -6,7 +6,7 @@ import io.gramme.core.model.Host;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Partitions;
 import io.gramme.core.ring.claim.Claim;
-import io.gramme.storage.FirstStart;
+import io.gramme.storage.PortFile;
 import io.gramme.storage.engine.StorageSettings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -59,7 +59,7 @@ public record NodeSettings(
     boolean faults) {
 
   /** The number of ports that a node uses in turn, one per start. */
-  public static final int PORTS_PER_NODE = FirstStart.PORTS;
+  public static final int PORTS_PER_NODE = PortFile.PORTS;
 
   private static final int MAX_SLICES = 1_000_000;
   private static final long MAX_SLICE_BYTES = 1 << 20;

@@ -47,7 +47,7 @@ final class SystemSetup {
 
   private static Config configured(Config config, NodeSettings settings, DataDirectory directory) {
     Path root = settings.dataDirectory();
-    int port = settings.arteryBasePort() + directory.startCount() % NodeSettings.PORTS_PER_NODE;
+    int port = settings.arteryBasePort() + directory.portOffset();
     ListeningAddress.requireTransport(config, port);
     FrameSize frames = FrameSize.from(config);
     frames.warning().ifPresent(LOG::warn);

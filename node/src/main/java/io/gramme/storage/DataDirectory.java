@@ -234,6 +234,11 @@ public final class DataDirectory implements AutoCloseable {
     return state.identity().startCount();
   }
 
+  /** The distance of the Artery port of this start from the base port. */
+  public int portOffset() {
+    return state.portOffset();
+  }
+
   /** The number of the previous start; 0 if the directory is new. */
   public int previousStart() {
     return state.previousStart();

@@ -70,6 +70,7 @@ final class DirectoryState implements DamageReporter {
   private final LostDataFile lostData;
   private final Database.Past past;
   private final int previousStart;
+  private final int portOffset;
 
   /** The count of the {@link KnownStartFile} at this start; 0 without one. */
   private final int exceededStart;
@@ -114,6 +115,9 @@ final class DirectoryState implements DamageReporter {
     Optional<Loss> loss = lossSince(before, start, database);
     if (loss.isPresent()) marks.apply(loss.get(), aside.orElse(repairReason(before, start)));
     marks.writeIdentity();
+    this.portOffset =
+        new PortFile(root)
+            .advance(recorded.map(Identity::startCount).orElse(identity.startCount() - 1));
     new KnownStartFile(root).delete();
     if (aside.isPresent()) outdated.finish();
     this.isEmptied = areEmptied(marks.repairs());
@@ -184,11 +188,7 @@ final class DirectoryState implements DamageReporter {
    */
   private int startCount(Optional<Identity> recorded, Optional<Identity> before, Start start) {
     int previous = recorded.map(Identity::startCount).orElse(0);
-    // The step to the next port can stay below the minimum.
-    int minimum =
-        exceededStart > 0
-            ? Math.max(start.firstStart(), exceededStart + FirstStart.PORTS)
-            : start.firstStart();
+    int minimum = Math.max(start.firstStart(), exceededStart + 1);
     return before.isPresent()
         ? FirstStart.countAfter(previous, minimum)
         : Math.max(previous + 1, minimum);
@@ -229,6 +229,10 @@ final class DirectoryState implements DamageReporter {
   /** The number of the previous start; 0 if the directory is new. */
   int previousStart() {
     return previousStart;
+  }
+
+  int portOffset() {
+    return portOffset;
   }
 
   synchronized Identity identity() {

@@ -13,12 +13,6 @@ import java.time.Instant;
  */
 public record FirstStart(Instant now) {
 
-  /**
-   * The number of Artery ports that the starts of a node use in turn. A start uses the port with
-   * its count modulo this number, so consecutive starts have consecutive ports.
-   */
-  public static final int PORTS = 16;
-
   /** The seconds since this time fit a positive int until 2094. */
   private static final Instant START_OF_COUNT = Instant.parse("2026-01-01T00:00:00Z");
 
@@ -29,7 +23,7 @@ public record FirstStart(Instant now) {
   private static final int MAX_QUICK_STARTS = 256;
 
   /**
-   * The count of a start of a directory with data. It uses the next port.
+   * The count of a start of a directory with data.
    *
    * <p>After a wrong clock, the count can be years ahead. If it then grew by one, a copy would
    * repeat the counts of its original, and no peer would detect it.
@@ -42,7 +36,7 @@ public record FirstStart(Instant now) {
     int behind = minimum - next;
     if (behind < 0 && minimum > 1 && next < Integer.MAX_VALUE - PERIOD)
       behind = Math.floorMod(behind + MAX_QUICK_STARTS, PERIOD) - MAX_QUICK_STARTS;
-    return next + Math.max(0, behind) / PORTS * PORTS;
+    return next + Math.max(0, behind);
   }
 
   /** The start count, at least 1. */

@@ -17,7 +17,7 @@ import java.nio.file.Path;
 record KnownStartFile(Path root) {
 
   /** Higher counts leave no room for further starts. */
-  static final int MAX_COUNT = Integer.MAX_VALUE - 2 * FirstStart.PORTS;
+  static final int MAX_COUNT = Integer.MAX_VALUE - 32;
 
   /** The count; 0 if the file is missing or malformed. The ring then names the count again. */
   int read() throws IOException {

@@ -29,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -116,6 +117,29 @@ class DataDirectoryTest {
   }
 
   @Test
+  void eachStartUsesTheNextPortAlsoAfterVersionWithoutPortFile() throws IOException {
+    startedAt(110, data).close();
+    Files.delete(data.resolve("port"));
+    List<Integer> ports = new ArrayList<>();
+    for (int second : List.of(200, 200, 217))
+      try (DataDirectory directory = startedAt(second, data)) {
+        ports.add(directory.portOffset());
+      }
+    assertThat(ports).containsExactly(15, 0, 1);
+  }
+
+  /** With equal counts, both would continue the same dots. */
+  @Test
+  void detectsCopyThatStartsOneSecondAfterItsOriginal() {
+    startedAt(100, data).close();
+    Path copy = scratch.copyOf(data, "copy");
+    try (DataDirectory original = startedAt(200, data);
+        DataDirectory copied = startedAt(201, copy)) {
+      assertThat(copied.repairIfCopied(original.startCount(), 0)).isTrue();
+    }
+  }
+
+  @Test
   void detectsCopyWhenPeerKnowsLaterStart() {
     startedAt(100, data).close();
     Path copy = scratch.copyOf(data, "copy");
@@ -127,7 +151,6 @@ class DataDirectoryTest {
     }
     try (DataDirectory copied = startedAt(300, copy)) {
       long incarnation = copied.incarnation();
-      assertThat(copied.startCount() % 16).as("the next port").isEqualTo(101 % 16);
       assertThat(copied.repairIfCopied(since, 0)).isTrue();
       assertThat(copied.incarnation()).isNotEqualTo(incarnation);
       assertThat(copied.repairReasons().get(copied.startCount())).contains("start " + since);
@@ -167,7 +190,6 @@ class DataDirectoryTest {
       since = original.startCount();
     }
     try (DataDirectory copied = startedAt(300, copy)) {
-      assertThat(copied.startCount() % 16).as("the next port").isEqualTo(1);
       assertThat(copied.repairIfCopied(since, 0)).isTrue();
     }
   }

@@ -7,7 +7,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.gramme.core.model.Feature;
 import io.gramme.platform.wire.ShippedConfig;
-import io.gramme.storage.FirstStart;
+import io.gramme.storage.PortFile;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -55,7 +55,7 @@ class PekkoClusterTest {
     awaitSpreading(
         () -> reports(lost, 1).equals(Set.of(ClusterReport.SILENT, ClusterReport.SUSPECTED)));
     assertThat(new PekkoCluster(kits.get(0).system()).size()).isEqualTo(2);
-    assertThat(reports(lost, 1 + FirstStart.PORTS))
+    assertThat(reports(lost, 1 + PortFile.PORTS))
         .as("a later start with the same port")
         .containsExactly(ClusterReport.ABSENT);
   }
