@@ -91,13 +91,15 @@ public record NodeSettings(
    * @param sliceBytes the maximum size of one reply, 1 to 1 MiB; a single object may be larger
    * @param timeout the time after which a request to another node has failed
    * @param backoff the delay before the first retry of a failed transfer
+   * @param checkEvery the interval of the search for records that the node no longer replicates
    */
   public record TransferSettings(
       int concurrentLimit,
       Duration fenceDelay,
       long sliceBytes,
       Duration timeout,
-      Duration backoff) {}
+      Duration backoff,
+      Duration checkEvery) {}
 
   /**
    * The settings for a ring that is created through this node.
@@ -331,7 +333,8 @@ public record NodeSettings(
         reader.positiveDuration("transfers.fence-delay"),
         reader.bytes("transfers.slice-bytes", 1, MAX_SLICE_BYTES),
         reader.delay("transfers.timeout"),
-        reader.delay("transfers.backoff"));
+        reader.delay("transfers.backoff"),
+        reader.positiveDuration("anti-entropy.every"));
   }
 
   private static String nodeId(ConfigReader reader) {

@@ -53,7 +53,12 @@ class NodeSettingsTest {
     assertThat(settings.transfers())
         .isEqualTo(
             new NodeSettings.TransferSettings(
-                2, Duration.ofSeconds(2), 1 << 20, Duration.ofSeconds(5), Duration.ofSeconds(1)));
+                2,
+                Duration.ofSeconds(2),
+                1 << 20,
+                Duration.ofSeconds(5),
+                Duration.ofSeconds(1),
+                Duration.ofMinutes(10)));
   }
 
   private static long share(int part, long most) {

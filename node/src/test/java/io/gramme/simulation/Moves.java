@@ -38,7 +38,8 @@ final class Moves implements RunningTransfers.Ports<Moves.Transfer> {
             Duration.ofMillis(300),
             process.world.scenario.pageBytes,
             Duration.ofSeconds(2),
-            Duration.ofMillis(500));
+            Duration.ofMillis(500),
+            Duration.ofMinutes(10));
     this.cleanup = new CleanupRunner(new ProcessHost(process), settings, view -> {});
     this.transfers =
         new RunningTransfers<>(

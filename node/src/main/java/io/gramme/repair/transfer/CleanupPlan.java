@@ -12,11 +12,12 @@ import java.util.TreeMap;
 /**
  * Decides which partition to check next for records that this node no longer replicates. It covers
  * all settled partitions that this node does not own. Each is checked when it settles, and then
- * regularly, because a coordinator with an old ring can still write such records. Not thread-safe.
+ * regularly, because a node with an old ring can still send such records, and they prevent reaping.
+ * Not thread-safe.
  */
 final class CleanupPlan {
 
-  private static final long CHECK_EVERY_MILLIS = 600_000;
+  private static final long MAX_CHECK_EVERY_MILLIS = 600_000;
   private static final long MAX_BACK_OFF_MILLIS = 60_000;
 
   /**
@@ -30,10 +31,12 @@ final class CleanupPlan {
       boolean isChecked, boolean hasRemaining, int failures, long dueMillis, String lastError) {}
 
   private final long backOffMillis;
+  private final long checkEveryMillis;
   private final Map<Integer, PartitionState> states = new TreeMap<>();
   private Optional<Ring> ring = Optional.empty();
 
-  CleanupPlan(long backOffMillis) {
+  CleanupPlan(long backOffMillis, long checkEveryMillis) {
+    this.checkEveryMillis = Math.min(checkEveryMillis, MAX_CHECK_EVERY_MILLIS);
     this.backOffMillis = backOffMillis;
   }
 
@@ -71,9 +74,7 @@ final class CleanupPlan {
     if (before == null) return;
     int failures = hasRemaining ? Math.min(before.failures() + 1, 16) : 0;
     long pause =
-        hasRemaining
-            ? Math.min(backOffMillis << failures, MAX_BACK_OFF_MILLIS)
-            : CHECK_EVERY_MILLIS;
+        hasRemaining ? Math.min(backOffMillis << failures, MAX_BACK_OFF_MILLIS) : checkEveryMillis;
     states.put(
         partition, new PartitionState(true, hasRemaining, failures, nowMillis + pause, lastError));
   }

@@ -71,7 +71,7 @@ public final class CleanupRunner implements Worker, CleanupEffect.Shell {
     this.self = host.node().id();
     this.settings = settings;
     this.view = view;
-    this.plan = new CleanupPlan(settings.backoff().toMillis());
+    this.plan = new CleanupPlan(settings.backoff().toMillis(), settings.checkEvery().toMillis());
     this.replies = host.replyTo(VnodeProtocol.Reply.class, this::onReply);
   }
 

@@ -24,7 +24,7 @@ class CleanupPlanTest {
   private static final Ring MOVING =
       Ring.of(ALONE.next(ANN, 1, members("ann", "bob"), TransferMarks.none(ALONE.id())));
 
-  private final CleanupPlan plan = new CleanupPlan(1_000);
+  private final CleanupPlan plan = new CleanupPlan(1_000, 3_600_000);
 
   @Test
   void checksNothingBeforePartitionIsSettled() {
@@ -46,6 +46,15 @@ class CleanupPlanTest {
     assertThat(seen).containsExactlyElementsOf(MOVING.partitionsOf(BOB));
     assertThat(plan.view(7)).isEqualTo(new Outgoing(0, 0, 7, ""));
     assertThat(plan.next(600_000)).isPresent();
+  }
+
+  @Test
+  void checksAgainAfterAShorterInterval() {
+    CleanupPlan frequent = new CleanupPlan(1_000, 5_000);
+    frequent.onRing(settled(), ANN);
+    MOVING.partitionsOf(BOB).forEach(partition -> frequent.onChecked(partition, false, "", 0));
+    assertThat(frequent.next(4_999)).isEmpty();
+    assertThat(frequent.next(5_000)).isPresent();
   }
 
   @Test

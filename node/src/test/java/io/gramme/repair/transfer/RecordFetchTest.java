@@ -51,7 +51,7 @@ class RecordFetchTest implements RecordFetch.Listener {
               0,
               new ReplicaCountRange(1, 3),
               BOB,
-              new TransferSettings(1, SECOND, 1_000, SECOND, SECOND),
+              new TransferSettings(1, SECOND, 1_000, SECOND, SECOND, SECOND),
               new AtomicLong()::incrementAndGet,
               new ReplyTo<>(reply -> {})),
           this);

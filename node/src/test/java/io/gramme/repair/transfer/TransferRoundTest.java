@@ -41,7 +41,10 @@ class TransferRoundTest {
   private static final Duration BACK_OFF = Duration.ofSeconds(1);
   private static final Duration SETTLE = Duration.ofSeconds(2);
   private static final Plan PLAN =
-      new Plan(DAN, List.of(ANN, BOB), new TransferSettings(1, SETTLE, 1, TIMEOUT, BACK_OFF));
+      new Plan(
+          DAN,
+          List.of(ANN, BOB),
+          new TransferSettings(1, SETTLE, 1, TIMEOUT, BACK_OFF, Duration.ofMinutes(10)));
 
   private static final Blob MIDDLE = Blob.utf8("m");
   private static final Checkpoint.Stored HALF =

@@ -40,7 +40,12 @@ final class TransferSimulation implements TransferEffect.Shell {
           GAINER,
           HOLDERS,
           new TransferSettings(
-              1, Duration.ofSeconds(2), 1, Duration.ofSeconds(5), Duration.ofSeconds(1)));
+              1,
+              Duration.ofSeconds(2),
+              1,
+              Duration.ofSeconds(5),
+              Duration.ofSeconds(1),
+              Duration.ofMinutes(10)));
   private static final int WRITES_NEEDED = 2;
 
   /** An old replica. */

@@ -75,7 +75,12 @@ class TransfersTest {
   /** Small pages, so that a partition has many. */
   private static final NodeSettings.TransferSettings SETTINGS =
       new NodeSettings.TransferSettings(
-          1, Duration.ofMillis(50), 1_000, Duration.ofSeconds(2), Duration.ofMillis(50));
+          1,
+          Duration.ofMillis(50),
+          1_000,
+          Duration.ofSeconds(2),
+          Duration.ofMillis(50),
+          Duration.ofMinutes(10));
 
   private final ActorTestKit kit =
       ActorTestKit.create(
