@@ -164,10 +164,7 @@ final class Imports {
   private static Permitted effect(Ring ring, Job job, Key key) {
     Permitted row = job.rows().get(key);
     Permitted stored = ring.model.stored(key);
-    // An import does not write a key that reads as its row, so its hidden siblings stay.
-    Permitted equal =
-        stored.filter(
-            it -> ring.model.shown(key, Permitted.of(it)).states().containsAll(row.states()));
+    Permitted equal = ring.model.equalTo(key, row);
     Permitted effect = job.option().equals(OVERWRITE) ? row.or(equal) : stored.ifAbsent(row);
     if (!isChanged(ring, job, key)) return effect;
     if (!job.option().isEmpty()) return effect.or(stored);

@@ -52,7 +52,10 @@ final class Mirrors {
     if (outcome.isDone()) {
       for (Bucket bucket : content.buckets())
         content.properties(bucket).forEach((name, value) -> target.model.set(bucket, name, value));
-      for (Key key : content.keys()) target.model.put(key, content.visible(key));
+      for (Key key : content.keys()) {
+        Permitted copied = content.visible(key);
+        target.model.put(key, copied.or(target.model.equalTo(key, copied)));
+      }
     } else if (outcome.isInterrupted() || outcome.says("Conflicts:")) {
       for (Key key : content.keys()) target.model.permit(key, content.visible(key));
       for (Bucket bucket : content.buckets()) PropertySteps.adopt(target, bucket, content);

@@ -72,6 +72,12 @@ final class Model {
     return hidesSiblings(key.bucket()) ? stored.winners() : stored;
   }
 
+  /** The states of a key that read as a copied one. No copy writes them, so they hide siblings. */
+  Permitted equalTo(Key key, Permitted copied) {
+    return stored(key)
+        .filter(it -> shown(key, Permitted.of(it)).states().containsAll(copied.states()));
+  }
+
   void put(Key key, Permitted permitted) {
     keys.put(key, permitted);
     changes.merge(key, 1, Integer::sum);
