@@ -182,7 +182,8 @@ class BucketSentencesTest {
     three.with(bucket("cache"), Map.of("n_val", 1));
     assertThat(three.problem("keys_lost").severity()).isEqualTo(Severity.WARNING);
     assertThat(three.problem("keys_lost").effect()).contains("bucket cache (n_val 1)");
-    assertThat(three.document().toString()).contains("export --from-backup", "--add-missing");
+    assertThat(three.document().toString())
+        .contains("export --from-backup", "--add-missing", "--overwrite");
   }
 
   @Test

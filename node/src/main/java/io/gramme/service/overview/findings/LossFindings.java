@@ -46,10 +46,12 @@ record LossFindings(ClusterState cluster, RingHealth ring) {
         List.of(member.id()),
         member.report().lostDataMillis(),
         member.id() + " has returned with an empty or older disk.",
-        "Keys with %s may be lost, in %s."
+        "Keys with %s may be lost, in %s. An older disk also brings back their older values and deleted keys."
             .formatted(areSingle ? "one replica" : "few replicas", Names.first(buckets)),
         "Write them again, or take them from a backup with export --from-backup and import"
             + " --add-missing. That also brings back the keys that were deleted since the backup. "
+            + "It leaves older values: import --verify lists the keys that differ, and --overwrite"
+            + " replaces them, also those written since the backup. "
             + end(LostDataFile.NAME, member)
             + " Show how to export:",
         cluster.commandLine().program() + " help export");
