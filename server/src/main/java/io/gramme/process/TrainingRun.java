@@ -48,19 +48,13 @@ public final class TrainingRun {
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final String SELF = "/internal/self";
   private static final String CREATE = "/admin/ring/create";
   private static final String KEY = "/buckets/training/keys/a";
 
   /** The paths that operators, clients and scripts read in the first seconds of a node. */
   private static final List<String> PATHS =
-      List.of(
-          KEY,
-          "/admin/ring",
-          "/admin/members",
-          "/admin/overview",
-          "/internal/self",
-          "/stats",
-          "/metrics");
+      List.of(KEY, "/admin/ring", "/admin/members", "/admin/overview", SELF, "/stats", "/metrics");
 
   private static final String VALUE = "{\"value\":\"" + "v".repeat(1_000) + "\"}";
   private static final int KEYS = 1_000;
@@ -169,8 +163,10 @@ public final class TrainingRun {
     List<String> members = new ArrayList<>();
     for (int number = 0; number < NODES; number++) members.add('"' + address(number) + '"');
     String request = "{\"members\":[" + String.join(",", members) + "]}";
+    // A node has no epoch, and cannot join a ring, until it has read its journal.
+    awaitAll(number -> get(number, SELF).body().contains("\"ring_epoch\":"));
     send(0, "POST", CREATE, request);
-    for (int number = 0; number < NODES; number++) awaitReady(number);
+    awaitAll(this::isReady);
     for (int number = 0; number < NODES; number++) {
       send(number, "PUT", KEY, "{}");
       for (String path : PATHS) send(number, "GET", path, "");
@@ -190,17 +186,22 @@ public final class TrainingRun {
     }
   }
 
-  private void awaitReady(int number) throws IOException, InterruptedException {
-    String clusterSize = "\"cluster_size\":" + NODES;
+  private interface Condition {
+    boolean holdsAt(int number) throws IOException, InterruptedException;
+  }
+
+  private void awaitAll(Condition condition) throws IOException, InterruptedException {
     long end = System.nanoTime() + TIMEOUT.toNanos();
-    while (!isReady(number) || !get(number, "/internal/self").body().contains(clusterSize)) {
-      if (System.nanoTime() > end) throw new IOException(address(number) + " is not ready");
-      Thread.sleep(PAUSE.toMillis());
-    }
+    for (int number = 0; number < NODES; number++)
+      while (!condition.holdsAt(number)) {
+        if (System.nanoTime() > end) throw new IOException(address(number) + " is not ready");
+        Thread.sleep(PAUSE.toMillis());
+      }
   }
 
   private boolean isReady(int number) throws IOException, InterruptedException {
-    return get(number, "/health/ready").statusCode() == Status.OK;
+    return get(number, "/health/ready").statusCode() == Status.OK
+        && get(number, SELF).body().contains("\"cluster_size\":" + NODES);
   }
 
   private HttpResponse<String> get(int number, String path)
