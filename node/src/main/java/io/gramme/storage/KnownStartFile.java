@@ -1,10 +1,8 @@
 package io.gramme.storage;
 
-import com.google.common.primitives.Ints;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.DurableFolder;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -21,10 +19,7 @@ record KnownStartFile(Path root) {
 
   /** The count; 0 if the file is missing or malformed. The ring then names the count again. */
   int read() throws IOException {
-    if (!file().exists()) return 0;
-    Integer count =
-        Ints.tryParse(Files.readString(file().path(), StandardCharsets.ISO_8859_1).strip());
-    return count == null || count < 0 || count > MAX_COUNT ? 0 : count;
+    return file().number().filter(count -> count >= 0 && count <= MAX_COUNT).orElse(0);
   }
 
   void write(int count) throws IOException {

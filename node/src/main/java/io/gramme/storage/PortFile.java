@@ -1,10 +1,7 @@
 package io.gramme.storage;
 
-import com.google.common.primitives.Ints;
 import io.gramme.storage.files.DurableFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -27,11 +24,7 @@ public record PortFile(Path root) {
    */
   int advance(int lastStart) throws IOException {
     DurableFile file = new DurableFile(root.resolve("port"));
-    Integer last =
-        file.exists()
-            ? Ints.tryParse(Files.readString(file.path(), StandardCharsets.ISO_8859_1).strip())
-            : null;
-    int next = Math.floorMod((last == null ? lastStart : last) + 1, PORTS);
+    int next = Math.floorMod(file.number().orElse(lastStart) + 1, PORTS);
     file.replace(next + "\n");
     return next;
   }

@@ -1,5 +1,6 @@
 package io.gramme.storage.files;
 
+import com.google.common.primitives.Ints;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -22,6 +24,13 @@ public record DurableFile(Path path) {
 
   public String text() throws IOException {
     return Files.readString(path, StandardCharsets.UTF_8);
+  }
+
+  /** The number that the file contains; empty if it is missing or contains other bytes. */
+  public Optional<Integer> number() throws IOException {
+    if (!exists()) return Optional.empty();
+    return Optional.ofNullable(
+        Ints.tryParse(Files.readString(path, StandardCharsets.ISO_8859_1).strip()));
   }
 
   /** Writes a temporary file, syncs it, renames it, and syncs the folder. */
