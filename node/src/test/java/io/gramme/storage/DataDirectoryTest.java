@@ -151,6 +151,7 @@ class DataDirectoryTest {
     }
     try (DataDirectory copied = startedAt(300, copy)) {
       long incarnation = copied.incarnation();
+      assertThat(copied.portOffset()).as("the next port").isEqualTo(101 % 16);
       assertThat(copied.repairIfCopied(since, 0)).isTrue();
       assertThat(copied.incarnation()).isNotEqualTo(incarnation);
       assertThat(copied.repairReasons().get(copied.startCount())).contains("start " + since);
@@ -190,6 +191,7 @@ class DataDirectoryTest {
       since = original.startCount();
     }
     try (DataDirectory copied = startedAt(300, copy)) {
+      assertThat(copied.portOffset()).as("the next port").isEqualTo(1);
       assertThat(copied.repairIfCopied(since, 0)).isTrue();
     }
   }
