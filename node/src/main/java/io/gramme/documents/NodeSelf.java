@@ -57,7 +57,7 @@ public record NodeSelf(
    * @param reapMark the highest reap mark that its disk stores
    * @param reapMarkAgreed the highest reap mark that all members store
    * @param emptied whether it started without data and its peers have not restored it yet
-   * @param syncMark grows while its disk syncs votes; absent before the first
+   * @param syncMark grows while its disk takes writes; absent before the first
    */
   public record Cluster(
       Optional<String> address,

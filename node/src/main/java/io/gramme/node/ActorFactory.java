@@ -344,7 +344,11 @@ final class ActorFactory {
 
   Behavior<SyncMarkWriter.Command> syncMarkWriter() {
     return SyncMarkWriter.create(
-        new SyncMarkWriter.Dependencies(dependencies.directory(), dependencies.view(), votingGate));
+        new SyncMarkWriter.Dependencies(
+            dependencies.directory(),
+            dependencies.hints(),
+            dependencies.view(),
+            votingGate::isChecked));
   }
 
   /** The stored bytes and the free space of this node. Reads them from disk on another thread. */

@@ -4,7 +4,6 @@ import io.gramme.cluster.liveness.NodeAddress;
 import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.service.NodeView;
 import io.gramme.storage.DataDirectory;
-import io.gramme.storage.records.ContinuityPermit;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -27,9 +26,11 @@ final class SyncMarkWriter extends AbstractBehavior<SyncMarkWriter.Command> {
   /**
    * The dependencies of the actor.
    *
-   * @param mayVote false until peers have checked the mark, which a higher one would prevent
+   * @param hints its writes count too, because a hint can be the only copy of a write
+   * @param isChecked false until peers have checked the mark, which a higher one would prevent
    */
-  record Dependencies(DataDirectory directory, NodeView view, BooleanSupplier mayVote) {}
+  record Dependencies(
+      DataDirectory directory, DataDirectory hints, NodeView view, BooleanSupplier isChecked) {}
 
   private static final Duration STORE_EVERY = Duration.ofSeconds(1);
 
@@ -42,7 +43,7 @@ final class SyncMarkWriter extends AbstractBehavior<SyncMarkWriter.Command> {
   }
 
   private final Dependencies dependencies;
-  private long markedSyncs;
+  private long markedBatches;
 
   private SyncMarkWriter(ActorContext<Command> context, Dependencies dependencies) {
     super(context);
@@ -57,17 +58,22 @@ final class SyncMarkWriter extends AbstractBehavior<SyncMarkWriter.Command> {
   private Behavior<Command> onStoreDue(StoreDue message) {
     if (dependencies.view().state().isBlank()) return this;
     DataDirectory directory = dependencies.directory();
-    boolean isVoting =
-        directory.permit().id() != ContinuityPermit.NONE && dependencies.mayVote().getAsBoolean();
-    long syncs = isVoting ? directory.writer().stats().totals().syncedBatches() : markedSyncs;
+    long batches =
+        dependencies.isChecked().getAsBoolean()
+            ? batchesOf(directory) + batchesOf(dependencies.hints())
+            : markedBatches;
     try {
-      directory.syncMarks().store(syncs != markedSyncs, probedMarks(), directoriesOfRing());
-      markedSyncs = syncs;
+      directory.syncMarks().store(batches != markedBatches, probedMarks(), directoriesOfRing());
+      markedBatches = batches;
     } catch (IOException e) {
       // The status already reports a full or failing disk.
       getContext().getLog().debug("Cannot store the sync marks; the next turn retries", e);
     }
     return this;
+  }
+
+  private static long batchesOf(DataDirectory directory) {
+    return directory.writer().stats().totals().batches();
   }
 
   private Map<String, Long> probedMarks() {

@@ -43,12 +43,18 @@ final class VotingGate implements BooleanSupplier {
 
   @Override
   public boolean getAsBoolean() {
-    if (!isOpen && view.ring().filter(this::isChecked).isPresent()) isOpen = true;
-    return view.membershipStatus().mayServe()
-        && (isOpen || view.ring().filter(VotingGate::needsNoPeer).isPresent());
+    return isChecked()
+        || view.membershipStatus().mayServe()
+            && view.ring().filter(VotingGate::needsNoPeer).isPresent();
   }
 
-  private boolean isChecked(Ring ring) {
+  /** Whether this node may serve, and its peers have checked this start. */
+  boolean isChecked() {
+    if (!isOpen && view.ring().filter(this::isCheckedIn).isPresent()) isOpen = true;
+    return isOpen && view.membershipStatus().mayServe();
+  }
+
+  private boolean isCheckedIn(Ring ring) {
     if (checkedBy.isEmpty()) return false;
     // This node is always one of them.
     List<NodeId> missing =

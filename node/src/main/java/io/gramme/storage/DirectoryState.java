@@ -45,7 +45,7 @@ final class DirectoryState implements DamageReporter {
   private static final String COPIED =
       "the disk is a copy from before start %d, and may lack what was written then";
   private static final String SNAPSHOT =
-      "the disk is a snapshot, and lacks writes that this node has synced since";
+      "the disk is a snapshot, and lacks writes that this node has stored since";
 
   /**
    * Data directories contain this text, and {@link #areEmptied} compares it, so it does not change.

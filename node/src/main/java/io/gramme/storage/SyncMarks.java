@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A number that grows while this data directory syncs votes, and the highest numbers of its peers'
+ * A number that grows while this data directory takes writes, and the highest numbers of its peers'
  * directories. A mark is on disk before any peer can read it, so only a snapshot starts with a
  * lower one than a peer stores. The upper half of a mark is the start count. Thread-safe; reads do
  * not wait.
@@ -62,15 +62,15 @@ public final class SyncMarks {
   /**
    * Stores changed marks, synced.
    *
-   * @param hasSynced whether to raise the mark of this directory
+   * @param hasWritten whether to raise the mark of this directory
    * @param probed the marks in the last answers of peers, by directory
    * @param current the directories of the ring; the marks of all others are deleted
    */
-  public synchronized void store(boolean hasSynced, Map<String, Long> probed, Set<String> current)
+  public synchronized void store(boolean hasWritten, Map<String, Long> probed, Set<String> current)
       throws IOException {
     Map<String, Long> next = new HashMap<>();
     for (String each : current) next.put(each, Math.max(of(each), probed.getOrDefault(each, 0L)));
-    next.put(directoryId, hasSynced ? Math.max(own() + 1, firstOfStart) : own());
+    next.put(directoryId, hasWritten ? Math.max(own() + 1, firstOfStart) : own());
     next.values().removeIf(mark -> mark <= 0);
     if (next.equals(byDirectory)) return;
     StringBuilder text = new StringBuilder();

@@ -36,6 +36,14 @@ class VotingGateTest {
     assertThat(gate.getAsBoolean()).isTrue();
   }
 
+  /** A higher sync mark would replace the one by which a peer recognizes a snapshot. */
+  @Test
+  void distinguishesVotesWithoutPeersFromCheckedStart() {
+    view.publishRing(founded(ANN).ring().orElseThrow());
+    assertThat(gate.getAsBoolean()).isTrue();
+    assertThat(gate.isChecked()).isFalse();
+  }
+
   @Test
   void waitsForNoPeerThatIsDown() {
     gate.onStartChecked(CAT);

@@ -1,6 +1,7 @@
 package io.gramme.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gramme.process.RunningDisk;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +16,42 @@ final class DiskSteps {
 
   static void wipe(Scene scene) {
     String id = scene.victim();
+    if (scene.is("snapshot") && scene.ring().isWhole()) {
+      startMemberFrom(scene, outdatedSnapshot(scene, id));
+      return;
+    }
     scene.site().stop(List.of(scene.ring().members.get(id)));
     scene.site().keepDisk(scene.ring(), id, scene.world().newPath("disk"));
     startEmpty(scene, id);
+  }
+
+  /**
+   * Takes a snapshot of a running member, and changes its keys. By Guarantees, peers miss a
+   * snapshot that lacks only the last seconds, so the step waits until they have seen the change.
+   */
+  private static Site.Disk outdatedSnapshot(Scene scene, String id) {
+    Ring ring = scene.ring();
+    Site.Disk disk =
+        new Site.Disk(scene.world().newPath("disk"), id, ring.history, ring.lastSeenBy(id));
+    scene.note("take a snapshot of %s while it runs", id);
+    RunningDisk original = new RunningDisk(ring.members.get(id).data());
+    Waiting.until(() -> Fault.require(original.copyTo(disk.folder()), "%s keeps writing", id));
+    List<Key> keys =
+        scene.model().keys().stream().filter(it -> ring.primaries(it).contains(id)).toList();
+    scene.note("write the %d keys of %s", keys.size(), id);
+    for (Key key : keys) scene.client().write(key, scene.world().newText());
+    String directory =
+        Response.document(ring.address(id), "/internal/self").path("directory").asText();
+    long copied = new RunningDisk(disk.folder()).syncMarkOf(directory);
+    for (Host host : ring.members.values())
+      Waiting.until(
+          () ->
+              Fault.require(
+                  new RunningDisk(host.data()).syncMarkOf(directory) > copied,
+                  "%s does not learn that %s has written",
+                  host.name(),
+                  id));
+    return disk;
   }
 
   /** The disks of the stopped member; otherwise those of all members, and of former ones. */

@@ -37,6 +37,7 @@ class DrillExamplesTest {
         "a copy repeats the start count of its original | 31 stop/one/a/52 props/siblings/a/61 import/overwrite/a/66 old-disk/latest/a/13",
         "an old disk sends a key to a former replica | 32 stop/one/a/8 start/one/a/74 resize/commit/a/93 write/siblings/a/88 old-disk/latest/a/70",
         "a mirror finds a key with hidden siblings equal | 39 mirror/interrupted/a/34 restore-ring/earlier/a/65 restore-beside/earlier/a/43 mirror/once/b/64",
+        "a snapshot of the last run looks like a crash | 1 wipe/snapshot/a/1",
       })
   void findsNoFaultInSequenceThatHadOne(String fault, String steps, @TempDir Path work) {
     assertThat(DrillTest.faults(work, "--replay", steps)).as(fault).isEmpty();

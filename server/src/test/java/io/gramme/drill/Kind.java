@@ -17,7 +17,7 @@ enum Kind {
   REAP(Members.ALL, DataSteps::reap, "keys"),
   STOP(Members.STOPS_ONE, MemberSteps::stop, "one"),
   START(Members.STARTS_ONE, Scene::makeWhole, "one"),
-  WIPE(Members.ENDS_WITH_ALL, DiskSteps::wipe, "one"),
+  WIPE(Members.ENDS_WITH_ALL, DiskSteps::wipe, "one snapshot"),
   OLD_DISK(Members.ENDS_WITH_ALL, DiskSteps::startOld, "latest any"),
   MOVE(Members.ENDS_WITH_ALL, MemberSteps::move, "one all"),
   RESIZE(Members.ENDS_WITH_ALL, MemberSteps::resize, "commit resize"),

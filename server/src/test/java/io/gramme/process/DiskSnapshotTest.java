@@ -4,11 +4,8 @@ import static io.gramme.process.LocalNodes.self;
 import static io.gramme.process.LocalNodes.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.storage.files.DurableFolder;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,11 +38,12 @@ class DiskSnapshotTest {
                 ann.post("/types/locks", "{\"props\":{\"gramme_consistent\":true}}").statusCode()
                     < 300);
     waiting().until(() -> ann.get(KEY).statusCode() == 404);
-    waiting().ignoreExceptions().untilAsserted(this::copyDiskOfBob);
+    waiting().until(() -> new RunningDisk(disks.resolve("bob")).copyTo(snapshots.resolve("bob")));
     String directoryOfBob = self(bob).identity().directory();
-    long copied = storedMark(snapshots.resolve("bob"), directoryOfBob);
+    long copied = new RunningDisk(snapshots.resolve("bob")).syncMarkOf(directoryOfBob);
     assertThat(ann.put(KEY, "held").statusCode()).isEqualTo(204);
-    waiting().until(() -> storedMark(disks.resolve("ann"), directoryOfBob) > copied);
+    waiting()
+        .until(() -> new RunningDisk(disks.resolve("ann")).syncMarkOf(directoryOfBob) > copied);
     nodes.stopAll();
     String permitOfAnn = Files.readString(disks.resolve("ann/voter-permit"));
 
@@ -58,24 +56,5 @@ class DiskSnapshotTest {
     WholeNode enrolling = nodes.start(snapshots, "bob");
     waiting().until(() -> enrolling.get(KEY).body().equals("held"));
     assertThat(disks.resolve("ann/voter-permit")).hasContent(permitOfAnn);
-  }
-
-  /** Reads the file, because the mark in the responses of a node lags behind it. */
-  private static long storedMark(Path data, String directoryId) throws IOException {
-    Path file = data.resolve("sync-marks");
-    if (!Files.exists(file)) return 0;
-    return Files.readAllLines(file).stream()
-        .filter(line -> line.startsWith(directoryId + "="))
-        .mapToLong(line -> Long.parseUnsignedLong(line.split("=")[1], 16))
-        .findAny()
-        .orElse(0);
-  }
-
-  /** Fails if the node renames a file meanwhile. */
-  private void copyDiskOfBob() throws IOException {
-    new DurableFolder(snapshots.resolve("bob")).delete();
-    try (Stream<Path> all = Files.walk(disks.resolve("bob"))) {
-      for (Path each : all.toList()) Files.copy(each, snapshots.resolve(disks.relativize(each)));
-    }
   }
 }

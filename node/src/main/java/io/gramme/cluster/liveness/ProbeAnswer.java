@@ -30,7 +30,7 @@ import java.util.Set;
  *     yet. A node with such an address cannot join
  * @param mark the highest reap mark of its disk
  * @param isEmptied whether it started without data and its peers have not restored it yet
- * @param syncMark grows while its disk syncs votes; 0 if it has none
+ * @param syncMark grows while its disk takes writes; 0 if it has none
  */
 public record ProbeAnswer(
     NodeId id,
