@@ -27,7 +27,12 @@ final class QueryPromise {
    * @param stored writes that a quorum has stored, or has superseded
    * @param losses number of faults after which a quorum may lack such writes
    */
-  record Before(Events stored, Events reaped, int losses, long trueMillis) {}
+  record Before(Events stored, Events reaped, int losses, long trueMillis) {
+
+    Before withoutStored() {
+      return new Before(Events.NONE, reaped, losses, trueMillis);
+    }
+  }
 
   private final Cluster cluster;
   private final KeyHistory history;
