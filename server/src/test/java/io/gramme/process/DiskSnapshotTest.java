@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node starts from a snapshot of its last run, which lacks a vote. */
+/** A node starts from a snapshot of its last run, which lacks a vote or a write. */
 @Tag("long")
 class DiskSnapshotTest {
 
@@ -38,12 +38,9 @@ class DiskSnapshotTest {
                 ann.post("/types/locks", "{\"props\":{\"gramme_consistent\":true}}").statusCode()
                     < 300);
     waiting().until(() -> ann.get(KEY).statusCode() == 404);
-    waiting().until(() -> new RunningDisk(disks.resolve("bob")).copyTo(snapshots.resolve("bob")));
-    String directoryOfBob = self(bob).identity().directory();
-    long copied = new RunningDisk(snapshots.resolve("bob")).syncMarkOf(directoryOfBob);
+    takeSnapshotOfBob();
     assertThat(ann.put(KEY, "held").statusCode()).isEqualTo(204);
-    waiting()
-        .until(() -> new RunningDisk(disks.resolve("ann")).syncMarkOf(directoryOfBob) > copied);
+    awaitLaterMarkAtAnn(bob);
     nodes.stopAll();
     String permitOfAnn = Files.readString(disks.resolve("ann/voter-permit"));
 
@@ -56,5 +53,43 @@ class DiskSnapshotTest {
     WholeNode enrolling = nodes.start(snapshots, "bob");
     waiting().until(() -> enrolling.get(KEY).body().equals("held"));
     assertThat(disks.resolve("ann/voter-permit")).hasContent(permitOfAnn);
+  }
+
+  /** In such a ring, a node serves before any peer has checked its start. */
+  @Test
+  void recordsLossInRingWithOneReplicaAlsoAfterNewWrites() throws Exception {
+    nodes.useReplicas(1);
+    nodes.start(disks, "ann");
+    WholeNode bob = nodes.start(disks, "bob");
+    nodes.createRing();
+    takeSnapshotOfBob();
+    writeKeys(bob);
+    awaitLaterMarkAtAnn(bob);
+    nodes.stopAll();
+
+    writeKeys(nodes.start(snapshots, "bob"));
+    assertThat(snapshots.resolve("bob/lost-data")).doesNotExist();
+    nodes.start(disks, "ann");
+
+    waiting().untilAsserted(() -> assertThat(snapshots.resolve("bob/lost-data")).exists());
+    assertThat(disks.resolve("ann/lost-data")).doesNotExist();
+  }
+
+  /** Writes so many keys that each member is the primary of some. */
+  private static void writeKeys(WholeNode node) {
+    for (int i = 0; i < 20; i++) {
+      String path = "/buckets/b/keys/k" + i + "?w=1";
+      waiting().until(() -> node.put(path, "value").statusCode() == 204);
+    }
+  }
+
+  private void takeSnapshotOfBob() {
+    waiting().until(() -> new RunningDisk(disks.resolve("bob")).copyTo(snapshots.resolve("bob")));
+  }
+
+  private void awaitLaterMarkAtAnn(WholeNode bob) throws Exception {
+    String directory = self(bob).identity().directory();
+    long copied = new RunningDisk(snapshots.resolve("bob")).syncMarkOf(directory);
+    waiting().until(() -> new RunningDisk(disks.resolve("ann")).syncMarkOf(directory) > copied);
   }
 }

@@ -19,16 +19,22 @@ final class LocalNodes {
 
   private final Map<String, Integer> ports = new HashMap<>();
   private final List<WholeNode> running = new ArrayList<>();
+  private int replicas = 3;
 
   static ConditionFactory waiting() {
     return await().atMost(Duration.ofMinutes(1));
   }
 
+  /** Sets the N of the ring that later starts create. */
+  void useReplicas(int count) {
+    replicas = count;
+  }
+
   /** Starts a node with the directory of its name in a folder. Its seed is ann. */
   WholeNode start(Path folder, String id) throws Exception {
     String settings =
-        "gramme { node.id = %s, http.port = %d, ring.replicas = 3, seeds = [\"127.0.0.1:%d\"] }"
-            .formatted(id, port(id), port("ann"));
+        "gramme { node.id = %s, http.port = %d, ring.replicas = %d, seeds = [\"127.0.0.1:%d\"] }"
+            .formatted(id, port(id), replicas, port("ann"));
     WholeNode node = WholeNode.withoutRing(folder.resolve(id), settings);
     running.add(node);
 
