@@ -6,7 +6,7 @@
 
   <groupId>io.gramme</groupId>
   <artifactId>gramme</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <packaging>pom</packaging>
   <name>Gramme</name>
   <description>A highly available, always-writeable key/value store after the Dynamo paper</description>

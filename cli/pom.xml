@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.gramme</groupId>
     <artifactId>gramme</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
   <artifactId>gramme-cli</artifactId>
   <name>Gramme command line</name>

@@ -18,7 +18,7 @@
     <dependency>
       <groupId>io.gramme</groupId>
       <artifactId>gramme-client</artifactId>
-      <version>0.6.0</version>
+      <version>0.7.0</version>
     </dependency>
   </dependencies>
 

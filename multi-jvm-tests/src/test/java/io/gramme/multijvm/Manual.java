@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 final class Manual implements ParameterResolver {
 
   static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-  static final String JAVA = "java -XX:TieredStopAtLevel=1 -cp 'server/target/gramme-0.6.0/lib/*'";
+  static final String JAVA = "java -XX:TieredStopAtLevel=1 -cp 'server/target/gramme-0.7.0/lib/*'";
 
   @Override
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
