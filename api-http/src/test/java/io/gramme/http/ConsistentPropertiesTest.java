@@ -96,8 +96,7 @@ class ConsistentPropertiesTest {
     String properties = document.substring("{'props':{".length(), document.length() - 2);
 
     RawResponse same = send("PUT /types/names/props", properties);
-    RawResponse quorum =
-        send("PUT /types/names/buckets/q/props", "'w':1,'gramme_durability':'sync'");
+    RawResponse quorum = send("PUT /types/names/buckets/q/props", "'w':1,'gramme_durability':'os'");
 
     assertThat(same.status()).isEqualTo(204);
     assertThat(same.find(WARNING)).isEmpty();

@@ -20,7 +20,7 @@ class PropertiesTest {
   private static final String COMMON =
       "\"allow_mult\":%s,\"basic_quorum\":false,\"big_vclock\":50,\"chash_keyfun\":"
           + "{\"mod\":\"riak_core_util\",\"fun\":\"chash_std_keyfun\"},\"dvv_enabled\":%s,"
-          + "\"dw\":\"quorum\",\"gramme_durability\":\"os\",\"gramme_expires_in\":0,\"gramme_strict_quorum\":false,"
+          + "\"dw\":\"quorum\",\"gramme_durability\":\"sync\",\"gramme_expires_in\":0,\"gramme_strict_quorum\":false,"
           + "\"last_write_wins\":false,\"linkfun\":"
           + "{\"mod\":\"riak_kv_wm_link_walker\",\"fun\":\"mapreduce_linkfun\"},\"n_val\":3,"
           + "\"node_confirms\":0,\"notfound_ok\":true,\"old_vclock\":86400,\"postcommit\":[],"
@@ -82,6 +82,19 @@ class PropertiesTest {
       server.buckets.earlierMembers = List.of();
       server.buckets.members = 3;
     }
+  }
+
+  @Test
+  void namesWhatCrashTakesWhenDurabilityIsLowered() {
+    String path = "/buckets/fast/props";
+    String chosen = "{\"props\":{\"gramme_durability\":\"%s\"}}";
+
+    assertThat(change(path, chosen.formatted("os")).header(WARNING))
+        .contains("loses power", "last second")
+        .doesNotContain("killed");
+    assertThat(change(path, chosen.formatted("buffered")).header(WARNING))
+        .contains("killed", "10 ms", "loses power");
+    assertThat(change(path, chosen.formatted("sync")).find(WARNING)).isEmpty();
   }
 
   @Test

@@ -24,7 +24,7 @@ final class Model {
           "pw",
           "0",
           "gramme_durability",
-          "os",
+          "sync",
           "gramme_changes",
           "false",
           INDEXES,

@@ -52,6 +52,9 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
   private static final String FEED_ENDS =
       "the change feed ends, and the nodes delete its logs; if it begins again, its consumers"
           + " receive 410";
+  private static final String POWER_LOSS =
+      "a machine that crashes or loses power loses its acknowledged writes of about the last"
+          + " second; the ring loses them if that happens to all their replicas together";
 
   /**
    * Changes some properties of a bucket.
@@ -86,7 +89,9 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
   public CompletionStage<PropertyOutcome> reset(Bucket bucket) {
     BucketProperties before = buckets.of(bucket).orElseThrow();
     BucketProperties after = buckets.ofType(bucket.type()).orElseThrow();
-    return warned(stored(buckets.reset(bucket)), subject(bucket), losses(before, after, false));
+    List<String> losses = losses(before, after, false);
+    if (after.durability() != before.durability()) crashLoss(after).ifPresent(losses::add);
+    return warned(stored(buckets.reset(bucket)), subject(bucket), losses);
   }
 
   /**
@@ -301,6 +306,19 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
     return losses;
   }
 
+  /** The price of a durability whose writes do not wait for the disk. */
+  private static Optional<String> crashLoss(BucketProperties properties) {
+    return switch (properties.durability()) {
+      case SYNC -> Optional.empty();
+      case OS -> Optional.of("with the durability os, " + POWER_LOSS);
+      case BUFFERED ->
+          Optional.of(
+              "with the durability buffered, a killed node loses its acknowledged writes of about"
+                  + " the last 10 ms, and "
+                  + POWER_LOSS);
+    };
+  }
+
   private Optional<String> unreachableQuorums(BucketProperties after) {
     Set<RequestFailure> failures = buckets.failuresOf(after);
     if (failures.isEmpty()) return Optional.empty();
@@ -322,6 +340,8 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
   private List<String> warnings(
       PropertyChange change, BucketProperties before, BucketProperties after, boolean isNew) {
     List<String> warnings = losses(before, after, isNew);
+    if (change.values().containsKey(BucketProperties.DURABILITY))
+      crashLoss(after).ifPresent(warnings::add);
     for (IneffectiveProperty each : IneffectiveProperty.among(change.values(), after))
       warnings.add(each.sentence());
     warnings.addAll(change.warnings());

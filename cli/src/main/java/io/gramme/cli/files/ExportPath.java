@@ -48,10 +48,9 @@ record ExportPath(Path path, FormatChoice.Kind kind) {
   }
 
   private boolean isReplaceable() {
-    String first = ExportLines.first();
     try (InputFile file =
         InputFile.open(path.toString(), InputStream.nullInputStream(), Optional.empty())) {
-      return file.size() == 0 || file.head(first.length()).equals(first);
+      return file.size() == 0 || file.head(ExportLines.START.length()).equals(ExportLines.START);
     } catch (InvalidFileException noText) {
       return false;
     }

@@ -71,7 +71,7 @@ public final class TypeCommands {
                 tree.has("props")
                     ? new JsonOutline(tree.path("props")).lines()
                     : Action.confirmation(tree))
-        .withExample("props tour w=3 gramme_durability=sync")
+        .withExample("props tour w=3 gramme_expires_in=3600")
         .with(KeyCommands.TYPE, RESET, KeyCommands.ENCODED);
   }
 

@@ -16,6 +16,10 @@ public final class ExportLines {
 
   static final int VERSION = 1;
   static final String FORMAT = "gramme_export";
+
+  /** Exports up to 0.6.0 lack this field of the first line. Their default was {@code os}. */
+  static final String DEFAULT_DURABILITY = "default_durability";
+
   static final String END = "end";
   static final String KEYS = "keys";
   static final String ENCODED = "encoded";
@@ -28,10 +32,17 @@ public final class ExportLines {
   static final String VALUE = "value";
   static final String STATE = "state";
 
+  /** The beginning of the first line, in the exports of all versions. */
+  public static final String START = "{\"" + FORMAT + "\":" + VERSION;
+
   private ExportLines() {}
 
   public static String first() {
-    return JsonObjects.MAPPER.createObjectNode().put(FORMAT, VERSION).toString();
+    return JsonObjects.MAPPER
+        .createObjectNode()
+        .put(FORMAT, VERSION)
+        .put(DEFAULT_DURABILITY, "sync")
+        .toString();
   }
 
   /** The line that shows that a file is whole. */

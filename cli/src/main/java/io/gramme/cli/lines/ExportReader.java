@@ -59,6 +59,10 @@ public final class ExportReader {
   private final InputFile file;
   private final JsonObjects objects;
   private boolean needsLastLine;
+
+  /** Whether the export shows {@code os} also for a type in which no user has chosen it. */
+  private boolean isOsDefault;
+
   private long keys;
 
   public ExportReader(InputFile file) {
@@ -108,8 +112,7 @@ public final class ExportReader {
       while (types.size() < BucketCatalog.MAX_ENTRIES) {
         Optional<JsonNode> line = reader.objects.next(ExportReader::readWithoutContent);
         if (line.isEmpty()) break;
-        if (line.get().has(FORMAT) || line.get().has(END))
-          reader.needsLastLine = line.get().has(FORMAT);
+        if (line.get().has(FORMAT) || line.get().has(END)) reader.onBoundary(line.get());
         else if (line.get().has(PROPS)
             && !line.get().has(BUCKET)
             && reader.item(line.get()) instanceof Item.Properties type) types.add(type);
@@ -136,8 +139,7 @@ public final class ExportReader {
     if (needsLastLine) throw invalid("an export begins, and the one before it is cut.");
     if (!line.path(FORMAT).isInt() || line.path(FORMAT).intValue() != ExportLines.VERSION)
       throw invalid("the export has a format that only a later version of Gramme reads.");
-    needsLastLine = true;
-    keys = 0;
+    onBoundary(line);
   }
 
   private void end(JsonNode line) {
@@ -146,7 +148,13 @@ public final class ExportReader {
           ("the last line counts %d keys, and the export has %d. After an edit, remove the"
                   + " first and the last line.")
               .formatted(line.path(KEYS).asLong(), keys));
-    needsLastLine = false;
+    onBoundary(line);
+  }
+
+  /** Follows the first or the last line of an export. */
+  private void onBoundary(JsonNode line) {
+    needsLastLine = line.has(FORMAT);
+    isOsDefault = line.has(FORMAT) && !line.has(ExportLines.DEFAULT_DURABILITY);
     keys = 0;
   }
 
@@ -182,6 +190,7 @@ public final class ExportReader {
         && scope.isType()
         && Boolean.TRUE.equals(all.get(BucketProperties.CONSISTENT)))
       all.putAll(BucketProperties.CONSISTENT_MARKS);
+    if (isOsDefault && scope.isType()) all.remove(BucketProperties.DURABILITY, "os");
     return new Item.Properties(origin, scope, all);
   }
 

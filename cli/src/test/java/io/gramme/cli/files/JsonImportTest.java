@@ -3,7 +3,9 @@ package io.gramme.cli.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gramme.cli.importing.Item;
 import io.gramme.cli.input.InvalidFileException;
+import io.gramme.cli.lines.ExportLines;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -230,6 +232,19 @@ class JsonImportTest {
             "line 1: an object has the field 'id' more than once",
             "line 2: an object has the field 'n' more than once",
             "7 " + last);
+  }
+
+  @Test
+  void takesOsForAChoiceUnlessItWasTheDefaultOfTheExport() {
+    String lines =
+        "{'type':'t','props':{'gramme_durability':'os'}}\n"
+            + "{'type':'u','bucket':'b','props':{'gramme_durability':'os'}}\n";
+    String last = "{'end':true,'keys':0}\n";
+    String file = FIRST + lines + last + lines + ExportLines.first() + lines + last;
+
+    assertThat(ReadFile.of(file.replace('\'', '"')).items())
+        .map(item -> ((Item.Properties) item).values().containsKey("gramme_durability"))
+        .containsExactly(false, true, true, true, true, true);
   }
 
   @Test

@@ -181,8 +181,7 @@ public final class BucketProperties {
     for (String name : QUORUMS) {
       quorum(inEffect(name)).ifPresent(quorum -> quorums.put(name, atMostAll(quorum)));
     }
-    durability =
-        isConsistent ? Durability.SYNC : durability(values.get(DURABILITY)).orElse(Durability.OS);
+    durability = durability(inEffect(DURABILITY)).orElse(Durability.SYNC);
     lifetime = lifetime(values.get(EXPIRES_IN)).orElse(Lifetime.ENDLESS);
     dataType = dataType(values.get(EFFECTIVE_DATA_TYPE));
     indexes = FieldIndexes.of(values.getOrDefault(INDEXES, Map.of()));
@@ -364,7 +363,7 @@ public final class BucketProperties {
     all.put("chash_keyfun", function("riak_core_util", "chash_std_keyfun"));
     all.put("dvv_enabled", keepSiblings);
     all.put("dw", "quorum");
-    all.put(DURABILITY, "os");
+    all.put(DURABILITY, "sync");
     all.put(EXPIRES_IN, 0);
     all.put(STRICT_QUORUM, false);
     all.put("last_write_wins", false);

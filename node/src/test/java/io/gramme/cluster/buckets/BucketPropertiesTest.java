@@ -22,7 +22,7 @@ class BucketPropertiesTest {
     for (String name : List.of("pr", "pw", "node_confirms")) {
       assertThat(BucketProperties.DEFAULT_TYPE.quorum(name)).isEqualTo(Quorum.of(0));
     }
-    assertThat(BucketProperties.DEFAULT_TYPE.durability()).isEqualTo(Durability.OS);
+    assertThat(BucketProperties.DEFAULT_TYPE.durability()).isEqualTo(Durability.SYNC);
     assertThat(BucketProperties.DEFAULT_TYPE.notfoundOk()).isTrue();
     assertThat(BucketProperties.DEFAULT_TYPE.basicQuorum()).isFalse();
     assertThat(BucketProperties.DEFAULT_TYPE.strictQuorum()).isFalse();

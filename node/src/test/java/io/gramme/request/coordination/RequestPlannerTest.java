@@ -146,14 +146,14 @@ class RequestPlannerTest {
             new Need(Requirement.PW, 1),
             new Need(Requirement.DW, 2),
             new Need(Requirement.NODE_CONFIRMS, 2));
-    assertThat(plan.durability()).isEqualTo(Durability.OS);
+    assertThat(plan.durability()).isEqualTo(Durability.SYNC);
     assertThat(plan.syncedReplicas()).isZero();
   }
 
   @Test
   void syncsAsManyReplicasAsDwOfRequest() {
     WritePlan plan =
-        write(FIVE, Map.of(), writing(Quorum.DEFAULT, Quorum.of(1), SyncOnWrite.DEFAULT));
+        write(FIVE, withOs("backend"), writing(Quorum.DEFAULT, Quorum.of(1), SyncOnWrite.DEFAULT));
     assertThat(plan.needs()).contains(new Need(Requirement.DW, 1));
     assertThat(plan.syncedReplicas()).isEqualTo(1);
     assertThat(plan.durability()).isEqualTo(Durability.OS);
@@ -173,17 +173,26 @@ class RequestPlannerTest {
   @Test
   void usesSyncOnWriteOfRequestOrBucket() {
     WriteOptions all = writing(Quorum.DEFAULT, Quorum.DEFAULT, SyncOnWrite.ALL);
-    assertThat(write(FIVE, Map.of(), all).durability()).isEqualTo(Durability.SYNC);
+    assertThat(write(FIVE, withOs("backend"), all).durability()).isEqualTo(Durability.SYNC);
     WriteOptions one = writing(Quorum.DEFAULT, Quorum.DEFAULT, SyncOnWrite.ONE);
     assertThat(write(FIVE, Map.of(), one).syncedReplicas()).isEqualTo(1);
-    assertThat(write(FIVE, Map.of("sync_on_write", "one"), WRITE).syncedReplicas()).isEqualTo(1);
-    assertThat(write(FIVE, Map.of("sync_on_write", "all"), WRITE).durability())
-        .isEqualTo(Durability.SYNC);
+    assertThat(write(FIVE, withOs("one"), WRITE).syncedReplicas()).isEqualTo(1);
+    assertThat(write(FIVE, withOs("all"), WRITE).durability()).isEqualTo(Durability.SYNC);
     WriteOptions backend = writing(Quorum.DEFAULT, Quorum.DEFAULT, SyncOnWrite.BACKEND);
-    assertThat(write(FIVE, Map.of("sync_on_write", "all"), backend).durability())
-        .isEqualTo(Durability.OS);
-    assertThat(write(FIVE, Map.of("sync_on_write", "sometimes"), WRITE).durability())
-        .isEqualTo(Durability.OS);
+    assertThat(write(FIVE, withOs("all"), backend).durability()).isEqualTo(Durability.OS);
+    assertThat(write(FIVE, withOs("sometimes"), WRITE).durability()).isEqualTo(Durability.OS);
+  }
+
+  @Test
+  void syncsAllReplicasOfDefaultBucketWhateverTheRequestAsks() {
+    WritePlan plan = write(FIVE, Map.of(), writing(Quorum.ONE, Quorum.of(0), SyncOnWrite.ONE));
+
+    assertThat(plan.durabilityOfCoordinator()).isEqualTo(Durability.SYNC);
+    assertThat(plan.durabilityOfOthers()).isEqualTo(Durability.SYNC);
+  }
+
+  private static Map<String, Object> withOs(String syncOnWrite) {
+    return Map.of("gramme_durability", "os", "sync_on_write", syncOnWrite);
   }
 
   @Test
