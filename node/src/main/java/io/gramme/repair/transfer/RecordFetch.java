@@ -10,6 +10,7 @@ import io.gramme.platform.admission.WorkKind;
 import io.gramme.repair.Host;
 import io.gramme.repair.transfer.Checkpoint.Stored;
 import io.gramme.replica.vnode.protocol.TransferProtocol;
+import io.gramme.replica.vnode.protocol.TransferProtocol.MatchingFound;
 import io.gramme.replica.vnode.protocol.TransferProtocol.RecordCopy;
 import io.gramme.replica.vnode.protocol.TransferProtocol.RecordPage;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
@@ -71,6 +72,7 @@ final class RecordFetch {
   /** The fetched pages. The first one is being stored. */
   private final Queue<RecordPage> pages = new ArrayDeque<>();
 
+  /** The requests to this node that lack a response: merges, or the sync. */
   private final Set<Long> merges = new HashSet<>();
 
   /** The start of the next page; empty while a page is requested, and after the last one. */
@@ -78,6 +80,7 @@ final class RecordFetch {
 
   private long pageRequest = NO_REQUEST;
   private int sentRecords;
+  private boolean hasSentSync;
   private boolean isStopped;
 
   RecordFetch(Host host, Request request, Listener listener) {
@@ -102,7 +105,8 @@ final class RecordFetch {
     boolean isForPage = reply.request() == pageRequest;
     if (isStopped || !isForPage && !merges.remove(reply.request())) return;
     if (isForPage && reply instanceof RecordPage page) onPage(page);
-    else if (!isForPage && reply instanceof VnodeProtocol.Stored) store();
+    else if (!isForPage
+        && (reply instanceof VnodeProtocol.Stored || reply instanceof MatchingFound)) store();
     else if (reply instanceof Refused it) fail(it.from() + " rejected the request: " + it.why());
     else fail(reply.from() + " sent an unexpected reply");
   }
@@ -152,6 +156,7 @@ final class RecordFetch {
       host.cancelTimer(Timer.MERGES);
       RecordPage page = pages.remove();
       sentRecords = 0;
+      hasSentSync = false;
       requestPage();
       listener.stored(
           new Stored(
@@ -159,15 +164,25 @@ final class RecordFetch {
     }
   }
 
-  /** The last record is written synced after all others, which also syncs these. */
+  /** A synced merge would not do: LevelDB syncs only its newest log. */
   private void sendMerges(List<RecordCopy> copies) {
-    int last = copies.size() - 1;
-    while (sentRecords < last && merges.size() < MERGES_AT_ONCE)
-      merge(copies.get(sentRecords++), Durability.OS);
-    if (sentRecords == last && merges.isEmpty()) merge(copies.get(sentRecords++), Durability.SYNC);
+    while (sentRecords < copies.size() && merges.size() < MERGES_AT_ONCE)
+      merge(copies.get(sentRecords++));
+    if (merges.isEmpty() && !copies.isEmpty() && !hasSentSync) syncAll();
   }
 
-  private void merge(RecordCopy copy, Durability durability) {
+  private void syncAll() {
+    hasSentSync = true;
+    long number = request.numbers().getAsLong();
+    merges.add(number);
+    send(
+        host.node().id(),
+        Timer.MERGES,
+        new TransferProtocol.FindMatching(
+            number, request.partition(), List.of(), deadline(), request.replies()));
+  }
+
+  private void merge(RecordCopy copy) {
     long number = request.numbers().getAsLong();
     merges.add(number);
     send(
@@ -180,7 +195,7 @@ final class RecordFetch {
             copy.siblings(),
             copy.policy(),
             MergeCause.TRANSFER,
-            durability,
+            Durability.OS,
             deadline(),
             request.replies()));
   }

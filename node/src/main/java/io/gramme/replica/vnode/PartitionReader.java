@@ -11,8 +11,6 @@ import io.gramme.replica.vnode.protocol.MaintenanceProtocol.Expire;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.FindTombstones;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.TombstonesFound;
 import io.gramme.replica.vnode.protocol.TransferProtocol.FetchRecords;
-import io.gramme.replica.vnode.protocol.TransferProtocol.FindMatching;
-import io.gramme.replica.vnode.protocol.TransferProtocol.MatchingFound;
 import io.gramme.replica.vnode.protocol.TreeProtocol.Branches;
 import io.gramme.replica.vnode.protocol.TreeProtocol.GetBranches;
 import io.gramme.replica.vnode.protocol.TreeProtocol.GetLeaves;
@@ -111,13 +109,6 @@ record PartitionReader(Store store, NodeId self) {
     if (fetch.after().size() == 0) store.forEach(reader);
     else store.forEachAfter(RecordPageReader.key(fetch.after()), reader);
     return reader.page(self, reader.isEnd() ? 0 : store.bytesAfter(reader.last()));
-  }
-
-  MatchingFound matching(FindMatching ask) {
-    return new MatchingFound(
-        ask.request(),
-        self,
-        ask.entries().stream().filter(entry -> matches(entry, store.get(entry.key()))).toList());
   }
 
   /** Whether a record has exactly the digest of an entry. */

@@ -71,15 +71,14 @@ final class Removals {
           if (!record.siblings().isDeleted()) return;
           WriteListener done = group.addWrite(entry);
           if (doubts > 0) {
-            // No sync covers what the disk has dropped in a failure.
             done = WriteResult.ofBoth(done);
-            store.put(entry.key(), record, record, Durability.OS, done);
+            writeAgain(entry.key(), record, done);
           }
           voter(confirm).promiseTombstone(entry.key(), record, done);
         },
         held -> {
           var synced = new MatchingSynced(confirm.request(), node.id(), held);
-          confirmAfterSync(confirm, held.size(), doubts, synced);
+          confirmAfterSync(confirm, !held.isEmpty(), doubts, synced);
         });
   }
 
@@ -134,16 +133,27 @@ final class Removals {
   }
 
   /**
-   * The former replica deletes the matching records. A comparison has stored them without a sync.
+   * The former replica deletes the matching records. A comparison has stored them without a sync. A
+   * transfer asks for no entries, and needs only the sync.
    */
   void onFindMatching(FindMatching ask) {
-    responder.ifCurrent(
+    long doubts = store.doubts();
+    forEachMatching(
         ask,
-        () -> {
-          long doubts = store.doubts();
-          MatchingFound found = reader.matching(ask);
-          confirmAfterSync(ask, found.entries().size(), doubts, found);
+        ask.entries(),
+        (entry, record, group) -> {
+          if (doubts > 0) writeAgain(entry.key(), record, group.addWrite(entry));
+          else group.addWrite(entry).stored();
+        },
+        held -> {
+          var found = new MatchingFound(ask.request(), node.id(), held);
+          confirmAfterSync(ask, !held.isEmpty() || ask.entries().isEmpty(), doubts, found);
         });
+  }
+
+  /** No sync covers what the disk has dropped in a failure. */
+  private void writeAgain(Key key, LocalRecord record, WriteListener listener) {
+    store.put(key, record, record, Durability.OS, listener);
   }
 
   /**
@@ -165,7 +175,7 @@ final class Removals {
                 .records()
                 .changed(cleanUp.partition(), entry.key(), replicas.get(entry.key()));
           var done = new RecordsCleanedUp(cleanUp.request(), node.id(), deleted.size());
-          afterSync(cleanUp, deleted.size(), () -> responder.respond(cleanUp, done));
+          afterSync(cleanUp, !deleted.isEmpty(), () -> responder.respond(cleanUp, done));
         });
   }
 
@@ -175,10 +185,11 @@ final class Removals {
    *
    * @param doubts {@link Store#doubts} before the records were read
    */
-  private void confirmAfterSync(Command command, int records, long doubts, Reply confirmation) {
+  private void confirmAfterSync(
+      Command command, boolean needsSync, long doubts, Reply confirmation) {
     afterSync(
         command,
-        records,
+        needsSync,
         () -> {
           if (store.doubts() == doubts) responder.respond(command, confirmation);
           else responder.refuse(command, Reason.STORE_FAILED);
@@ -186,8 +197,8 @@ final class Removals {
   }
 
   /** Responds about some records when the disk has synced them. */
-  private void afterSync(Command command, int records, Runnable responding) {
-    if (records == 0) responding.run();
+  private void afterSync(Command command, boolean needsSync, Runnable responding) {
+    if (!needsSync) responding.run();
     else store.sync(new WriteResult(responding, why -> responder.refuse(command, Reason.of(why))));
   }
 

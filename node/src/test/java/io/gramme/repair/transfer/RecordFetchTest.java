@@ -7,13 +7,14 @@ import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Blob;
-import io.gramme.core.model.Durability;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.ReplicaCountRange;
 import io.gramme.repair.QueueHost;
 import io.gramme.repair.ReplyTo;
 import io.gramme.replica.vnode.protocol.TransferProtocol.FetchRecords;
+import io.gramme.replica.vnode.protocol.TransferProtocol.FindMatching;
+import io.gramme.replica.vnode.protocol.TransferProtocol.MatchingFound;
 import io.gramme.replica.vnode.protocol.TransferProtocol.RecordCopy;
 import io.gramme.replica.vnode.protocol.TransferProtocol.RecordPage;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
@@ -42,6 +43,7 @@ class RecordFetchTest implements RecordFetch.Listener {
 
   private final Queue<FetchRecords> fetches = new ArrayDeque<>();
   private final Queue<Merge> merges = new ArrayDeque<>();
+  private final Queue<FindMatching> syncs = new ArrayDeque<>();
   private final List<String> reports = new ArrayList<>();
   private final QueueHost host = new QueueHost(ANN, this::receive);
   private final RecordFetch fetch =
@@ -63,15 +65,14 @@ class RecordFetchTest implements RecordFetch.Listener {
   }
 
   @Test
-  void reportsPageAfterSyncThatFollowsAllOtherRecords() {
+  void reportsPageAfterSyncThatFollowsAllRecords() {
     returnPage(12, true);
     assertThat(merges).hasSize(8);
-    for (int i = 0; i < 10; i++) storeRecord();
-    assertThat(merges).extracting(Merge::durability).containsExactly(Durability.OS);
+    for (int i = 0; i < 11; i++) storeRecord();
+    assertThat(syncs).isEmpty();
     storeRecord();
-    assertThat(merges).extracting(Merge::durability).containsExactly(Durability.SYNC);
     assertThat(reports).isEmpty();
-    storeRecord();
+    sync();
     host.fireTimers();
     assertThat(reports).containsExactly("12 keys");
   }
@@ -83,6 +84,7 @@ class RecordFetchTest implements RecordFetch.Listener {
     returnPage(1, false);
     assertThat(fetches).isEmpty();
     storeRecord();
+    sync();
     assertThat(fetches).hasSize(1);
     assertThat(reports).containsExactly("1 keys", "0 keys");
   }
@@ -106,6 +108,7 @@ class RecordFetchTest implements RecordFetch.Listener {
 
   private void receive(NodeId to, VnodeProtocol.Command command) {
     if (to.equals(BOB)) fetches.add((FetchRecords) command);
+    else if (command instanceof FindMatching sync) syncs.add(sync);
     else merges.add((Merge) command);
   }
 
@@ -123,6 +126,10 @@ class RecordFetchTest implements RecordFetch.Listener {
 
   private void storeRecord() {
     replyTwice(new VnodeProtocol.Stored(merges.remove().request(), ANN));
+  }
+
+  private void sync() {
+    replyTwice(new MatchingFound(syncs.remove().request(), ANN, List.of()));
   }
 
   private void replyTwice(VnodeProtocol.Reply reply) {

@@ -24,6 +24,8 @@ import io.gramme.replica.vnode.protocol.MaintenanceProtocol.MatchingSynced;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.ReapTombstones;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.SyncMatching;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.TombstonesReaped;
+import io.gramme.replica.vnode.protocol.TransferProtocol.FindMatching;
+import io.gramme.replica.vnode.protocol.TransferProtocol.MatchingFound;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Merge;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.MergeCause;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
@@ -101,6 +103,24 @@ class RemovalsTest extends VoterFixture {
     // The store rejects writes for a pause.
     await().until(() -> answerTo(confirm(entries)).equals(new MatchingSynced(1, ANN, entries)));
     assertThat(totals().writtenBytes()).isGreaterThan(written);
+  }
+
+  @Test
+  void storesMatchingRecordsAgainAfterFailure() {
+    disk.next(FailingEngine.Next.HAPPENS_AND_FAILS);
+    answerTo(merge(NAME, Value.text("egg"), Durability.OS));
+    List<LeafEntry> entries = List.of(entry(NAME));
+    long written = totals().writtenBytes();
+    var ask = new FindMatching(1, PARTITION, entries, NOW, replyTo);
+    await().until(() -> answerTo(ask).equals(new MatchingFound(1, ANN, entries)));
+    assertThat(totals().writtenBytes()).isGreaterThan(written);
+  }
+
+  @Test
+  void syncsAllLogsForTransfer() {
+    assertThat(answerTo(new FindMatching(1, PARTITION, List.of(), NOW, replyTo)))
+        .isEqualTo(new MatchingFound(1, ANN, List.of()));
+    assertThat(disk.fullSyncs()).isOne();
   }
 
   @Test

@@ -67,8 +67,8 @@ public interface TransferProtocol {
   }
 
   /**
-   * Finds the entries that match the replica's records exactly, and syncs them. The response is
-   * {@link MatchingFound}.
+   * Finds the entries that match the replica's records exactly, and syncs them. Without entries,
+   * which only this node sends, it syncs all earlier writes. The response is {@link MatchingFound}.
    */
   record FindMatching(
       long request,
