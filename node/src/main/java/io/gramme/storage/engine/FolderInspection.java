@@ -125,16 +125,20 @@ public record FolderInspection(
   }
 
   /**
-   * Cuts off an incomplete write at the end. A log that was closed cleanly has none, so there it
-   * counts as damage.
+   * Cuts off all that follows the last complete write. That includes zeros, because RocksDB takes a
+   * few of them for a damaged header. A log that was closed cleanly has no incomplete write, so
+   * there it counts as damage.
    */
   private LogInspection repairIfTorn(Path log) throws IOException {
     LogInspection found = LogInspection.of(log);
-    if (found.state() != LogInspection.State.TORN || wasClosed) return found;
-    LOG.warn(
-        "{} ended with an incomplete write, because the process was stopped. Cut off {} bytes",
-        log,
-        Files.size(log) - found.wholeBytes());
+    long surplusBytes = Files.size(log) - found.wholeBytes();
+    if (wasClosed || surplusBytes == 0 || found.state() == LogInspection.State.DAMAGED)
+      return found;
+    if (found.state() == LogInspection.State.TORN)
+      LOG.warn(
+          "{} ended with an incomplete write, because the process was stopped. Cut off {} bytes",
+          log,
+          surplusBytes);
     try (FileChannel file = FileChannel.open(log, StandardOpenOption.WRITE)) {
       file.truncate(found.wholeBytes());
       file.force(true);
