@@ -129,7 +129,7 @@ public final class DataDirectory implements AutoCloseable {
             settings.safeguards().minFreeBytes(),
             engine::headroom,
             dependencies.nanos());
-    this.writer = new GroupCommit(engine, settings, space, state::onWriteFailed);
+    this.writer = new GroupCommit(engine, settings, space, this::onWriteFailed);
     this.hints = new HintStore(writer, state);
     this.terms = new NodeTerms(writer, state, state.indexSeries(), this::store);
     var first = new LogPosition(startCount(), dependencies.randomness().getAsLong() >>> 2);
@@ -147,8 +147,25 @@ public final class DataDirectory implements AutoCloseable {
             writer, space, engine::lastFailure, () -> Files.isWritable(root), WriteWatch.MAX_WAIT);
     this.compactions = new Compactions(engine, writer, space, state, sweep);
     DurableFolder files = new DurableFolder(databaseFolder());
-    this.logSync = new LogSync(writer, () -> files.syncFiles(FolderInspection.LOGS));
+    this.logSync =
+        new LogSync(writer, () -> files.syncFiles(FolderInspection.LOGS), engine::onFailedSync);
     if (kind.isLasting()) logSync.start(settings.batching().syncEvery());
+  }
+
+  /**
+   * The recovery can change what reads return. So it follows the change of the incarnation, and
+   * precedes the end of the failed batch, after which the stores rebuild their trees.
+   */
+  private void onWriteFailed(Throwable cause) {
+    state.onWriteFailed(cause);
+    try {
+      engine.recover();
+    } catch (StoreDamagedException e) {
+      state.reportDamage(e);
+    } catch (RuntimeException e) {
+      // The next write fails with the reason, and tries again.
+      LOG.debug("Cannot reopen the database in {}", root, e);
+    }
   }
 
   private void onSetAside(String what, Loss loss) throws IOException {

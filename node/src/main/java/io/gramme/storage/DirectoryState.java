@@ -393,11 +393,18 @@ final class DirectoryState implements DamageReporter {
   void onWriteFailed(Throwable reason) {
     try {
       apply(Loss.FAILED_WRITE);
+      if (reason instanceof StorageFailedException it && !it.isDiskFull()) onIoError(it);
     } catch (StorageFailedException e) {
       // FailureMarkingEngine reports this, and accepts no write until the failure is recorded.
       LOG.debug("Cannot record the failed write in {}", root, e);
     }
     if (reason instanceof StoreDamagedException damage) reportDamage(damage);
+  }
+
+  /** A start has one reason for a repair, and that of an empty or restored directory must stay. */
+  private synchronized void onIoError(StorageFailedException error) {
+    if (!repairReasons().containsKey(identity().startCount()))
+      apply(Loss.IO_ERROR, "the disk has failed: " + error.getMessage());
   }
 
   /**

@@ -70,6 +70,9 @@ public enum Loss {
   /** The engine failed a write, which it can still restore from its log at the next start. */
   FAILED_WRITE(WHILE_RUNNING, INCARNATION, PERMIT, TREES, INDEXES),
 
+  /** A write or a sync fails on a disk with room. The kernel can drop earlier unsynced writes. */
+  IO_ERROR(WHILE_RUNNING, INCARNATION, PERMIT, VERIFICATION, TREES, INDEXES),
+
   /** The first damage that a start finds in its open database. */
   DAMAGED_ENTRY(WHILE_RUNNING, INCARNATION, PERMIT, FILES, VERIFICATION, TREES, INDEXES),
 

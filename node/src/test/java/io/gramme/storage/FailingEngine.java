@@ -107,6 +107,16 @@ public final class FailingEngine implements Engine {
     engine.syncEarlierWrites();
   }
 
+  @Override
+  public void onFailedSync(StorageFailedException cause) {
+    engine.onFailedSync(cause);
+  }
+
+  @Override
+  public void recover() {
+    engine.recover();
+  }
+
   private void awaitGate() {
     try {
       broken.gate.await();

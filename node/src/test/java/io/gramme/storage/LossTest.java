@@ -209,7 +209,8 @@ class LossTest {
       case LOST_DATABASE -> this::deleteDatabase;
       // No node has created a journal here, so the check after the restart finds it missing.
       case DAMAGED_JOURNAL -> directory::close;
-      case FAILED_WRITE -> this::failWrite;
+      case FAILED_WRITE -> this::failWriteOnFullDisk;
+      case IO_ERROR -> this::failWrite;
       case DAMAGED_ENTRY -> this::readDamagedEntry;
       case REMOVED_ENTRY -> this::removeDamagedEntry;
       case INCOMPLETE_CHANGE_LOG -> this::findDamagedLabelOfChangeLog;
@@ -318,6 +319,12 @@ class LossTest {
     directory.close();
     Identity.readFrom(identityFile()).foundSuspect(incarnation).writeTo(identityFile());
     ofOtherCauses.add(FILES);
+  }
+
+  private void failWriteOnFullDisk() {
+    disk.fail(new StorageFailedException("No space left on device"));
+    assertThat(tryPut(3)).isNotEqualTo(Answer.STORED);
+    disk.repair();
   }
 
   private void failWrite() {

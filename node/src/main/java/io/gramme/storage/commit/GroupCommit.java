@@ -111,7 +111,6 @@ public final class GroupCommit implements AutoCloseable {
   private WriterStats.Totals totals = WriterStats.Totals.NOTHING;
   private boolean unsynced;
   private final AtomicLong failures = new AtomicLong();
-  private final AtomicLong failedLogSyncs = new AtomicLong();
 
   /**
    * Starts the writer's thread.
@@ -207,8 +206,8 @@ public final class GroupCommit implements AutoCloseable {
 
   /**
    * Syncs all earlier writes, in whichever log of the engine they are. The callers of one batch
-   * share the sync. It passes on a low disk, and proves nothing about writes that {@link #doubts}
-   * concerns.
+   * share the sync. It passes on a low disk, and proves nothing about writes that precede one of
+   * the {@link #failures}.
    */
   public void syncAll(WriteListener listener) {
     submitShrinking(List.of(), 0, Durability.SYNC, new AfterAll(listener));
@@ -316,18 +315,6 @@ public final class GroupCommit implements AutoCloseable {
    */
   public long failures() {
     return failures.get();
-  }
-
-  /**
-   * The number of failed batches and of failed syncs of the log. After each, reads can return
-   * entries that no later sync brings to the disk, until they are written again.
-   */
-  public long doubts() {
-    return failures.get() + failedLogSyncs.get();
-  }
-
-  void onFailedLogSync() {
-    failedLogSyncs.incrementAndGet();
   }
 
   public DeadRanges dead() {

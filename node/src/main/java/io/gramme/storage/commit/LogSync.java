@@ -1,10 +1,12 @@
 package io.gramme.storage.commit;
 
+import io.gramme.storage.files.StorageFailedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,6 +14,9 @@ import org.slf4j.LoggerFactory;
  * Syncs the logs of a database at an interval while they have unsynced writes, and so bounds what a
  * loss of power takes. It syncs the files beside the engine, in a thread of its own. It holds no
  * lock that a write needs, so no write waits for it, however slow the disk is.
+ *
+ * <p>After a failed sync it lets a write fail. The node then records the loss and recovers as after
+ * any failed write.
  */
 public final class LogSync implements AutoCloseable {
 
@@ -26,12 +31,17 @@ public final class LogSync implements AutoCloseable {
 
   private final GroupCommit writer;
   private final Logs logs;
+  private final Consumer<StorageFailedException> failWrites;
   private final CountDownLatch closed = new CountDownLatch(1);
   private long coveredBatches;
   private boolean isFailing;
   private volatile boolean hasFailed;
 
-  public LogSync(GroupCommit writer, Logs logs) {
+  /**
+   * @param failWrites makes the engine fail writes until it has recovered
+   */
+  public LogSync(GroupCommit writer, Logs logs, Consumer<StorageFailedException> failWrites) {
+    this.failWrites = failWrites;
     this.writer = writer;
     this.logs = logs;
   }
@@ -66,8 +76,9 @@ public final class LogSync implements AutoCloseable {
       if (isFailing) LOG.info("The log of the database syncs again");
       isFailing = false;
     } catch (IOException | UncheckedIOException e) {
-      writer.onFailedLogSync();
       hasFailed = true;
+      failWrites.accept(new StorageFailedException("syncing the log: " + e, e));
+      writer.syncAll(WriteWatch.UNHEARD);
       if (!isFailing && closed.getCount() > 0)
         LOG.error(
             "Cannot sync the log of the database, so this node can lose its recent writes. Check"

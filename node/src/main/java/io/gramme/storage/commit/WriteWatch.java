@@ -20,7 +20,7 @@ public final class WriteWatch {
   static final int MIN_FAILED_CHECKS = 2;
 
   /** The next check reads the result from the engine. */
-  private static final WriteListener UNHEARD =
+  static final WriteListener UNHEARD =
       new WriteListener() {
         @Override
         public void stored() {}

@@ -1,5 +1,6 @@
 package io.gramme.storage.engine;
 
+import io.gramme.storage.files.StorageFailedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -29,7 +30,7 @@ public interface Engine extends AutoCloseable {
    * The value of a key; empty if the key is absent.
    *
    * @throws StoreDamagedException if the bytes on disk are not the written ones
-   * @throws io.gramme.storage.files.StorageFailedException if the disk cannot be read
+   * @throws StorageFailedException if the disk cannot be read
    */
   Optional<byte[]> get(byte[] key);
 
@@ -38,8 +39,8 @@ public interface Engine extends AutoCloseable {
    *
    * @param sync whether the changes must survive a loss of power; otherwise they survive only the
    *     end of the process
-   * @throws io.gramme.storage.files.StorageFailedException if some or all changes may be missing;
-   *     the content of the keys is uncertain until they are written again
+   * @throws StorageFailedException if some or all changes may be missing; the content of the keys
+   *     is uncertain until they are written again
    * @throws StoreDamagedException likewise, if the engine found damage and accepts no more writes
    */
   void write(List<EntryChange> changes, boolean sync);
@@ -48,9 +49,24 @@ public interface Engine extends AutoCloseable {
    * Lets the next synced write cover all earlier writes, even if it has no changes. An engine whose
    * synced writes always do that does nothing.
    *
-   * @throws io.gramme.storage.files.StorageFailedException if earlier writes may not be on disk
+   * @throws StorageFailedException if earlier writes may not be on disk
    */
   default void syncEarlierWrites() {}
+
+  /** Fails all writes until {@link #recover}, because a sync of the logs has failed elsewhere. */
+  default void onFailedSync(StorageFailedException cause) {}
+
+  /**
+   * Makes the engine accept writes again after a failed one, as far as the disk allows. Call it
+   * after each failure, before the next write. It writes the content of the logs again: Linux marks
+   * the pages of a failed sync as clean, so no later sync would bring them to the disk.
+   *
+   * <p>Afterwards reads can include the failed write, and can lack earlier writes without a sync.
+   *
+   * @throws StorageFailedException if writes still fail
+   * @throws StoreDamagedException if the failure has damaged a log; reads then fail too
+   */
+  default void recover() {}
 
   /**
    * Visits the entries from {@code from}, inclusive, to {@code to}, exclusive, in order and as of
@@ -58,7 +74,7 @@ public interface Engine extends AutoCloseable {
    *
    * @throws StoreDamagedException if entries in the range are damaged; earlier entries may have
    *     been visited
-   * @throws io.gramme.storage.files.StorageFailedException if the disk cannot be read
+   * @throws StorageFailedException if the disk cannot be read
    */
   void scan(byte[] from, byte[] to, EntryVisitor visitor);
 
@@ -75,7 +91,7 @@ public interface Engine extends AutoCloseable {
    * exclusive. The call is cheap. It may not include recent writes, and returns 0 if the engine has
    * no estimate.
    *
-   * @throws io.gramme.storage.files.StorageFailedException if the disk cannot be read
+   * @throws StorageFailedException if the disk cannot be read
    */
   default long approximateBytes(byte[] from, byte[] to) {
     return 0;
@@ -84,7 +100,7 @@ public interface Engine extends AutoCloseable {
   /**
    * The free disk space that the engine needs now.
    *
-   * @throws io.gramme.storage.files.StorageFailedException if the disk cannot be read
+   * @throws StorageFailedException if the disk cannot be read
    */
   default Headroom headroom() {
     return Headroom.NONE;
@@ -94,7 +110,7 @@ public interface Engine extends AutoCloseable {
    * Keeps later compactions small enough for the free disk space, and their tables fit for the
    * cache, as far as the engine can. Call it every few seconds.
    *
-   * @throws io.gramme.storage.files.StorageFailedException if the disk cannot be written
+   * @throws StorageFailedException if the disk cannot be written
    */
   default void limitCompactions(long roomBytes) {}
 
@@ -106,7 +122,7 @@ public interface Engine extends AutoCloseable {
    * @param hasRoom whether the compaction may continue; an engine that can cancel asks it often
    * @return false if the compaction was cancelled, also by {@link #withStableFiles}
    * @throws StoreDamagedException if entries in the range are damaged
-   * @throws io.gramme.storage.files.StorageFailedException if the disk cannot be read or written
+   * @throws StorageFailedException if the disk cannot be read or written
    */
   default boolean compact(byte[] from, byte[] to, BooleanSupplier hasRoom) {
     return true;

@@ -37,9 +37,10 @@ final class LevelCompaction {
   private final Path directory;
   private final long writeBufferBytes;
   private final LevelErrors errors;
-  private volatile boolean hasFailedWrite;
+  private final Reopening reopening;
 
-  LevelCompaction(DB database, LevelFolder folder) {
+  LevelCompaction(DB database, LevelFolder folder, Reopening reopening) {
+    this.reopening = reopening;
     this.database = database;
     this.directory = folder.path();
     this.writeBufferBytes = folder.writeBufferBytes();
@@ -71,20 +72,14 @@ final class LevelCompaction {
    * {@link #span}. Throws like {@link Engine#write}.
    */
   synchronized void admit(Write write) {
-    if (hasFailedWrite)
-      throw new StorageFailedException(directory + " has not reopened after a failed write");
+    reopening.requireNoFailure();
     try {
       write.run();
     } catch (IOException | RuntimeException e) {
       RuntimeException failure = errors.ofWrite(e);
-      if (failure instanceof StorageFailedException) hasFailedWrite = true;
+      if (failure instanceof StorageFailedException) reopening.onFailed(failure);
       throw failure;
     }
-  }
-
-  /** Whether the database must reopen before the next write. */
-  boolean hasFailedWrite() {
-    return hasFailedWrite;
   }
 
   /**

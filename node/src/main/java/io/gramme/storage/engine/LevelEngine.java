@@ -4,13 +4,11 @@ import io.gramme.core.model.Blob;
 import io.gramme.storage.engine.LevelErrors.TableGoneException;
 import io.gramme.storage.files.StorageFailedException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
@@ -21,8 +19,6 @@ import org.iq80.leveldb.Range;
 import org.iq80.leveldb.ReadOptions;
 import org.iq80.leveldb.WriteBatch;
 import org.iq80.leveldb.WriteOptions;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * An engine on LevelDB, native or Java.
@@ -33,16 +29,12 @@ import org.slf4j.LoggerFactory;
  * the engine.
  *
  * <p>After a failed write, LevelDB either rejects all writes, or appends them to a half-written
- * record, where no start can read them. The engine therefore reopens the database before it writes
- * again. Reads fail only while the database does not open.
+ * record, where no start can read them. {@link #recover} therefore reopens the database, which
+ * writes its logs as tables. Reads fail only while the database does not open.
  */
 public final class LevelEngine implements Engine {
 
   private static final int ATTEMPTS = 5;
-
-  private static final Logger LOG = LoggerFactory.getLogger(LevelEngine.class);
-  private static final long REOPEN_EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
-  private static final long REOPEN_WAIT_MILLIS = 200;
 
   /** All native databases of a process share one compaction thread. */
   private static final ReentrantLock FILES_LOCK = new ReentrantLock(true);
@@ -51,17 +43,18 @@ public final class LevelEngine implements Engine {
   private final Path directory;
   private final LevelErrors errors;
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
+  private final Reopening reopening;
   private DB database;
   private volatile LevelCompaction compaction;
   private boolean isOpen;
   private boolean isClosed;
-  private volatile long reopenAtNanos = System.nanoTime();
   private volatile boolean closing;
 
   private LevelEngine(LevelFolder folder) {
     this.folder = folder;
     this.directory = folder.path();
     this.errors = new LevelErrors(folder.kind(), directory);
+    this.reopening = new Reopening(directory, folder.kind(), lock.writeLock());
     openDatabase();
   }
 
@@ -82,7 +75,7 @@ public final class LevelEngine implements Engine {
     } catch (IOException | RuntimeException e) {
       throw errors.ofOpening(e);
     }
-    compaction = new LevelCompaction(database, folder);
+    compaction = new LevelCompaction(database, folder, reopening);
     isOpen = true;
   }
 
@@ -109,33 +102,6 @@ public final class LevelEngine implements Engine {
 
   @Override
   public void write(List<EntryChange> changes, boolean sync) {
-    if (compaction.hasFailedWrite()) reopen();
-    try {
-      writeOnce(changes, sync);
-    } catch (StorageFailedException failure) {
-      // The log may contain the write. Reads then return it from now on, and not from later.
-      try {
-        if (compaction.hasFailedWrite()) reopen();
-      } catch (StorageFailedException e) {
-        failure.addSuppressed(e);
-      }
-      throw failure;
-    }
-  }
-
-  /** LevelDB syncs only its newest log, and the Java port none for a write without changes. */
-  @Override
-  public void syncEarlierWrites() {
-    lock.readLock().lock();
-    try {
-      if (isClosed) throw new StorageClosedException(directory.toString());
-      new LogFiles(directory).sync();
-    } finally {
-      lock.readLock().unlock();
-    }
-  }
-
-  private void writeOnce(List<EntryChange> changes, boolean sync) {
     lock.readLock().lock();
     try {
       requireOpen();
@@ -146,40 +112,38 @@ public final class LevelEngine implements Engine {
     }
   }
 
-  /** A database that cannot open again stays open, for reads. */
-  private void reopen() {
-    if (closing) throw new StorageClosedException(directory.toString());
-    folder.requireRoomToWrite(List.of());
-    folder.requireRoomToOpen();
-    if (System.nanoTime() - reopenAtNanos < 0 || !Files.isWritable(directory) || !isLockedAlone())
-      throw new StorageFailedException(
-          directory + " accepts no writes until it has reopened after a failed one");
+  /** LevelDB syncs only its newest log, and the Java port none for a write without changes. */
+  @Override
+  public void syncEarlierWrites() {
+    lock.readLock().lock();
     try {
-      if (isClosed || !compaction.hasFailedWrite()) return;
-      closeDatabase();
-      Optional<FolderInspection.Damage> damage =
-          new FolderInspection(directory, folder.kind(), false, false).damage();
-      if (damage.isPresent())
-        throw StoreDamagedException.inFile(directory + ": " + damage.get().what());
-      openDatabase();
-      LOG.info("Reopened {} after a failed write", directory);
-    } catch (IOException e) {
-      throw new StorageFailedException("reopening " + directory + ": " + e, e);
+      if (isClosed) throw new StorageClosedException(directory.toString());
+      new LogFiles(directory).sync();
+    } catch (StorageFailedException e) {
+      reopening.onFailed(e);
+      throw e;
     } finally {
-      reopenAtNanos = System.nanoTime() + REOPEN_EVERY_NANOS;
-      lock.writeLock().unlock();
+      lock.readLock().unlock();
     }
   }
 
-  /** Reads wait behind this call, and a scan can last long. So the wait is short, and rare. */
-  private boolean isLockedAlone() {
-    reopenAtNanos = System.nanoTime() + REOPEN_EVERY_NANOS;
-    try {
-      return lock.writeLock().tryLock(REOPEN_WAIT_MILLIS, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
+  @Override
+  public void onFailedSync(StorageFailedException cause) {
+    reopening.onFailed(cause);
+  }
+
+  /** A database without the room to open again stays open, for reads. */
+  @Override
+  public void recover() {
+    if (!reopening.isDue()) return;
+    folder.requireRoomToWrite(List.of());
+    folder.requireRoomToOpen();
+    reopening.attempt(
+        () -> {
+          if (closing) throw new StorageClosedException(directory.toString());
+          closeDatabase();
+        },
+        this::openDatabase);
   }
 
   private void writeBatch(List<EntryChange> changes, boolean sync) throws IOException {
@@ -223,7 +187,6 @@ public final class LevelEngine implements Engine {
   /** Does nothing in the Java port: there, a call whose compaction fails never returns. */
   @Override
   public boolean compact(byte[] from, byte[] to, BooleanSupplier hasRoom) {
-    if (compaction.hasFailedWrite()) reopen();
     FILES_LOCK.lock();
     lock.readLock().lock();
     try {

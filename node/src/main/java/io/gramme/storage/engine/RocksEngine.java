@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
+import org.rocksdb.FlushOptions;
 import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -18,6 +19,8 @@ import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
 import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An engine on RocksDB. Its tables have Bloom filters, so absent keys cause no disk reads. An
@@ -27,8 +30,17 @@ import org.rocksdb.WriteBatch;
  * its database. Every call therefore takes the read lock, and {@link #close} takes the write lock.
  * Iterators do not leave {@link #scan}, and an active scan ends early when another thread closes
  * the engine. Native objects are closed in the order iterator, database, options.
+ *
+ * <p>After an I/O error, RocksDB rejects all writes until it opens again. Only after a full disk
+ * does it resume by itself. No write follows a log that an earlier opening has left, because the
+ * disk may lack a part of it: the engine first writes its content as a table.
  */
 public final class RocksEngine implements Engine {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RocksEngine.class);
+
+  /** The room that a table of the write buffers leaves for the other files of a start. */
+  private static final long SPARE_BYTES = 32 << 20;
 
   @FunctionalInterface
   private interface NativeCall<T> {
@@ -37,27 +49,27 @@ public final class RocksEngine implements Engine {
 
   private final Path directory;
   private final RocksOptions options;
-  private final RocksDB database;
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
 
   /** A compaction on request ignores a pause of the background work, so it needs this lock. */
   private final ReentrantLock files = new ReentrantLock(true);
 
   private final EntryCache recent;
-  private final RocksCompaction compaction;
-  private final RocksFilters filters;
+  private final Reopening reopening;
   private final TrickleSync trickle;
-  private volatile boolean hasSyncedEarlierLogs;
+  private RocksDB database;
+  private RocksCompaction compaction;
+  private RocksFilters filters;
+  private volatile boolean hasEarlierLogs;
+  private volatile boolean isOpen;
   private volatile boolean closing;
   private boolean closed;
 
-  private RocksEngine(Path directory, RocksOptions options, RocksDB database) {
+  private RocksEngine(Path directory, RocksOptions options) {
     this.directory = directory;
     this.options = options;
-    this.database = database;
     this.recent = new EntryCache(options.memory().entryCacheBytes());
-    this.compaction = new RocksCompaction(database, options.opening());
-    this.filters = new RocksFilters(database, options.memory().cacheBytes());
+    this.reopening = new Reopening(directory, EngineKind.ROCKSDB, lock.writeLock());
     this.trickle =
         new TrickleSync(this::activity, TrickleSync.diskOf(directory.resolve("CURRENT")));
   }
@@ -70,10 +82,12 @@ public final class RocksEngine implements Engine {
    */
   public static RocksEngine open(Path directory, StorageSettings settings) {
     RocksDB.loadLibrary();
-    return open(directory, new RocksOptions(settings.memory()));
+    RocksEngine engine = open(directory, new RocksOptions(settings.memory()));
+    engine.replaceEarlierLogsIfPossible();
+    return engine;
   }
 
-  /** Like {@link #open}, but starts no compactions. It writes only the content of the logs. */
+  /** Like {@link #open}, but starts no compactions. It keeps the logs. */
   public static RocksEngine openToRead(Path directory, StorageSettings settings) {
     RocksDB.loadLibrary();
     RocksOptions options = new RocksOptions(settings.memory());
@@ -82,27 +96,55 @@ public final class RocksEngine implements Engine {
   }
 
   private static RocksEngine open(Path directory, RocksOptions options) {
+    RocksEngine engine = new RocksEngine(directory, options);
     try {
-      RocksDB database = RocksDB.open(options.opening(), directory.toString());
-      RocksEngine engine = new RocksEngine(directory, options, database).checked();
-      engine.trickle.start();
-      return engine;
-    } catch (RocksDBException e) {
-      options.close();
-      throw failure("opening " + directory, e);
-    }
-  }
-
-  /** Returns this engine if its tables have the lengths in the manifest. Otherwise closes it. */
-  private RocksEngine checked() throws RocksDBException {
-    try {
-      RocksTables.requireLengths(database, directory);
-      return this;
-    } catch (RocksDBException | RuntimeException e) {
-      database.close();
+      engine.openDatabase();
+    } catch (RuntimeException e) {
       options.close();
       throw e;
     }
+    engine.trickle.start();
+    return engine;
+  }
+
+  /** The database stays closed unless its tables have the lengths in the manifest. */
+  private void openDatabase() {
+    try {
+      database = RocksDB.open(options.opening(), directory.toString());
+      try {
+        RocksTables.requireLengths(database, directory);
+        isOpen = true;
+      } finally {
+        if (!isOpen) database.close();
+      }
+    } catch (RocksDBException e) {
+      throw failure("opening " + directory, e);
+    }
+    compaction = new RocksCompaction(database, options.opening());
+    filters = new RocksFilters(database, options.memory().cacheBytes());
+    hasEarlierLogs = true;
+  }
+
+  /** Reads then return only what the disk has. If this fails, the next write repeats it. */
+  private void replaceEarlierLogsIfPossible() {
+    try {
+      if (hasRoomToFlush()) whileOpen("flushing", this::flush);
+    } catch (StorageFailedException | StoreDamagedException e) {
+      LOG.warn("Cannot write the logs of {} as a table: {}", directory, e.getMessage());
+    }
+  }
+
+  private boolean hasRoomToFlush() {
+    return directory.toFile().getUsableSpace() > headroom().minBytes() + SPARE_BYTES;
+  }
+
+  /** Writes the write buffers as a table, which replaces all logs. */
+  private boolean flush() throws RocksDBException {
+    try (FlushOptions flushing = new FlushOptions()) {
+      database.flush(flushing.setWaitForFlush(true).setAllowWriteStall(true));
+    }
+    hasEarlierLogs = false;
+    return true;
   }
 
   @Override
@@ -129,20 +171,8 @@ public final class RocksEngine implements Engine {
     lock.readLock().lock();
     try {
       requireOpen();
+      reopening.requireNoFailure();
       recent.write(changes, () -> store(changes, sync));
-    } finally {
-      lock.readLock().unlock();
-    }
-  }
-
-  /** RocksDB syncs all logs that it has written. A start on a full disk keeps earlier ones too. */
-  @Override
-  public void syncEarlierWrites() {
-    lock.readLock().lock();
-    try {
-      requireOpen();
-      if (!hasSyncedEarlierLogs) new LogFiles(directory).sync();
-      hasSyncedEarlierLogs = true;
     } finally {
       lock.readLock().unlock();
     }
@@ -150,10 +180,40 @@ public final class RocksEngine implements Engine {
 
   private void store(List<EntryChange> changes, boolean sync) {
     try (WriteBatch batch = RocksBatch.of(changes)) {
+      if (hasEarlierLogs) flush();
       database.write(options.writing(sync), batch);
     } catch (RocksDBException e) {
-      throw failure("writing to " + directory, e);
+      RuntimeException failure = failure("writing to " + directory, e);
+      if (failure instanceof StorageFailedException it && !it.isDiskFull()) reopening.onFailed(it);
+      throw failure;
     }
+  }
+
+  @Override
+  public void onFailedSync(StorageFailedException cause) {
+    reopening.onFailed(cause);
+  }
+
+  /** A database without the room for its write buffers stays open, for reads. */
+  @Override
+  public void recover() {
+    if (!reopening.isDue() || isOpen && !hasRoomToFlush()) return;
+    reopening.attempt(
+        this::closeToReopen,
+        () -> {
+          openDatabase();
+          replaceEarlierLogsIfPossible();
+        });
+  }
+
+  private void closeToReopen() {
+    if (closing) throw new StorageClosedException(directory.toString());
+    if (!isOpen) return;
+    // The write buffers have what the logs may lack. This works unless RocksDB has seen the error.
+    replaceEarlierLogsIfPossible();
+    isOpen = false;
+    recent.clear();
+    database.close();
   }
 
   @Override
@@ -242,7 +302,7 @@ public final class RocksEngine implements Engine {
 
   @Override
   public Headroom headroom() {
-    return whileOpen("sizing", compaction::headroom);
+    return whileOpen("sizing", () -> compaction.headroom());
   }
 
   @Override
@@ -328,7 +388,7 @@ public final class RocksEngine implements Engine {
       closed = true;
       recent.clear();
       try {
-        database.closeE();
+        if (isOpen) database.closeE();
       } finally {
         options.close();
       }
@@ -341,6 +401,7 @@ public final class RocksEngine implements Engine {
 
   private void requireOpen() {
     if (closed) throw new StorageClosedException(directory.toString());
+    if (!isOpen) reopening.requireNoFailure();
   }
 
   private RuntimeException readFailure(byte[] key, RocksDBException e) {

@@ -56,6 +56,16 @@ public final class FailureMarkingEngine implements Engine {
     }
   }
 
+  @Override
+  public void onFailedSync(StorageFailedException cause) {
+    engine.onFailedSync(cause);
+  }
+
+  @Override
+  public void recover() {
+    engine.recover();
+  }
+
   /** The error of the last write; empty if it succeeded. Any thread can call it. */
   public Optional<String> lastFailure() {
     return lastFailure;

@@ -209,9 +209,12 @@ public final class Store {
     writer.syncAll(listener);
   }
 
-  /** The number of failed batches and syncs, as {@link GroupCommit#doubts}. */
+  /**
+   * The number of failed batches. After each, reads can return entries that no later sync brings to
+   * the disk, until they are written again.
+   */
   public long doubts() {
-    return writer.doubts();
+    return writer.failures();
   }
 
   /**

@@ -8,8 +8,10 @@ import io.gramme.storage.Answer;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.MemoryEngine;
 import io.gramme.storage.engine.StorageSettings;
+import io.gramme.storage.files.StorageFailedException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,6 +27,7 @@ class LogSyncTest {
           new SpaceGuard(() -> Long.MAX_VALUE, 0, System::nanoTime),
           any -> {});
   private final AtomicInteger syncs = new AtomicInteger();
+  private final List<StorageFailedException> failures = new ArrayList<>();
 
   @AfterEach
   void close() {
@@ -33,7 +36,7 @@ class LogSyncTest {
 
   @Test
   void syncsOnlyWhileLogHasUnsyncedWrites() {
-    LogSync sync = new LogSync(writer, syncs::incrementAndGet);
+    LogSync sync = new LogSync(writer, syncs::incrementAndGet, failures::add);
     write(Durability.SYNC);
     sync.step();
     assertThat(syncs).hasValue(0);
@@ -50,12 +53,13 @@ class LogSyncTest {
             writer,
             () -> {
               if (syncs.incrementAndGet() == 1) throw new IOException("Input/output error");
-            });
+            },
+            failures::add);
     write(Durability.OS);
     for (int i = 0; i < 3; i++) sync.step();
     assertThat(syncs).hasValue(2);
     assertThat(sync.hasFailed()).isTrue();
-    assertThat(writer.doubts()).isOne();
+    assertThat(failures).hasSize(1);
   }
 
   @Test
@@ -67,7 +71,8 @@ class LogSyncTest {
             () -> {
               syncs.incrementAndGet();
               disk.acquireUninterruptibly();
-            })) {
+            },
+            failures::add)) {
       sync.start(Duration.ofMillis(1));
       write(Durability.OS);
       await().until(() -> syncs.get() == 1);

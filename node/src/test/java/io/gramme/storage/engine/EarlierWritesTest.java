@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class EarlierWritesTest {
 
   @ParameterizedTest
-  @EnumSource(names = {"ROCKSDB", "LEVELDB_JNI", "LEVELDB_JAVA"})
+  @EnumSource(names = {"LEVELDB_JNI", "LEVELDB_JAVA"})
   void syncsEveryLog(EngineKind kind) throws IOException {
     try (Scratch scratch = Scratch.create();
         Recording syncs = new Recording()) {

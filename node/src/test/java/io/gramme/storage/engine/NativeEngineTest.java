@@ -43,6 +43,7 @@ class NativeEngineTest extends EngineContract {
                 () ->
                     assertThatThrownBy(() -> engine.write(List.of(numbered(0)), false))
                         .isInstanceOf(StorageFailedException.class));
+        engine.recover();
         engine.write(List.of(numbered(5)), false);
         for (int number = 0; number <= 5; number++)
           assertThat(engine.get(numbered(number).key())).isPresent();

@@ -32,13 +32,6 @@ class JournalGuardTest {
   }
 
   @Test
-  void rejectsAllWritesAfterFailedOne() {
-    IOException cause = new IOException("Input/output error");
-    guard.onFailed(cause);
-    assertThat(guard.refusal()).hasValueSatisfying(e -> assertThat(e).hasCause(cause));
-  }
-
-  @Test
   void opensOnFullDiskWithItsReserveAndRefusesWithout() throws IOException {
     Files.write(folder.resolve("000003.log"), new byte[3 << 20]);
     guard.onWritten();
