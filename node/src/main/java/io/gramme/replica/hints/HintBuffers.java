@@ -273,6 +273,19 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
       getHints.replyTo().tell(new Refused(getHints.request(), node.id(), Reason.DEADLINE_PASSED));
       return;
     }
+    dependencies
+        .store()
+        .reads()
+        .read(
+            () -> read(getHints),
+            getHints.replyTo()::tell,
+            why ->
+                getHints
+                    .replyTo()
+                    .tell(new Refused(getHints.request(), node.id(), Reason.of(why))));
+  }
+
+  private VnodeProtocol.Reply read(GetHints getHints) {
     try {
       LocalRecord merged = LocalRecord.NONE;
       for (NodeId target : buffers.keySet()) {
@@ -280,17 +293,13 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
             dependencies.store().get(target, getHints.partition(), getHints.key());
         if (hint.isPresent()) merged = merged(merged, hint.get().record());
       }
-      getHints
-          .replyTo()
-          .tell(
-              merged.siblings().memoryBytes() > getHints.bytesLimit()
-                  ? new Refused(getHints.request(), node.id(), Reason.ANSWER_TOO_LARGE)
-                  : new KeyRead(
-                      getHints.request(), node.id(), merged.siblings(), merged.policy(), false));
+      return merged.siblings().memoryBytes() > getHints.bytesLimit()
+          ? new Refused(getHints.request(), node.id(), Reason.ANSWER_TOO_LARGE)
+          : new KeyRead(getHints.request(), node.id(), merged.siblings(), merged.policy(), false);
     } catch (StoreDamagedException e) {
-      getHints.replyTo().tell(new Refused(getHints.request(), node.id(), Reason.RECORD_DAMAGED));
+      return new Refused(getHints.request(), node.id(), Reason.RECORD_DAMAGED);
     } catch (StorageFailedException | StorageClosedException e) {
-      getHints.replyTo().tell(new Refused(getHints.request(), node.id(), Reason.STORE_FAILED));
+      return new Refused(getHints.request(), node.id(), Reason.STORE_FAILED);
     }
   }
 

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -94,8 +95,20 @@ public final class NodeSearch {
     if (passes(it)) admitted.add(it);
   }
 
-  /** Scans, and returns the responses to all targets. */
-  public List<Reply> finish() {
+  /** Scans, and passes on the responses to all targets once their entries are synced. */
+  public void finish(Consumer<List<Reply>> respond) {
+    terms
+        .reads()
+        .read(this::scanned, respond, why -> respond.accept(refusedInstead(Reason.of(why))));
+  }
+
+  private List<Reply> refusedInstead(Reason why) {
+    replies.removeIf(reply -> !(reply instanceof Refused));
+    refuseAll(why);
+    return replies;
+  }
+
+  private List<Reply> scanned() {
     try {
       if (!admitted.isEmpty()) scan();
     } catch (StoreDamagedException e) {

@@ -59,15 +59,14 @@ final class RecordCommands {
 
   void onGet(Get get) {
     node.stats().count(Metric.VNODE_READS);
-    withRecord(
+    responder.reply(
         get,
-        get.key(),
-        record ->
-            responder.respond(
-                get,
-                get.acceptsDigestOf(record.siblings())
-                    ? digestRead(get, record)
-                    : read(get, record)));
+        () -> {
+          LocalRecord record = store.get(get.key());
+          return get.acceptsDigestOf(record.siblings())
+              ? digestRead(get, record)
+              : read(get, record);
+        });
   }
 
   private KeyRead read(Get get, LocalRecord record) {

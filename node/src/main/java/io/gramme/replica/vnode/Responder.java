@@ -6,6 +6,7 @@ import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Refused;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
+import io.gramme.storage.commit.HeldReads;
 import io.gramme.storage.engine.StorageClosedException;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.StorageFailedException;
@@ -24,31 +25,41 @@ final class Responder {
   private final ThisNode node;
   private final CommandGuard guard;
   private final VerifiedReplicas verified;
+  private final HeldReads reads;
   private final BiConsumer<Command, Reply> delivery;
 
-  Responder(ThisNode node, CommandGuard guard, VerifiedReplicas verified) {
-    this(node, guard, verified, (command, reply) -> command.replyTo().tell(reply));
+  Responder(ThisNode node, CommandGuard guard, VerifiedReplicas verified, HeldReads reads) {
+    this(node, guard, verified, reads, (command, reply) -> command.replyTo().tell(reply));
   }
 
   private Responder(
       ThisNode node,
       CommandGuard guard,
       VerifiedReplicas verified,
+      HeldReads reads,
       BiConsumer<Command, Reply> delivery) {
     this.node = node;
     this.guard = guard;
     this.verified = verified;
+    this.reads = reads;
     this.delivery = delivery;
   }
 
   /** A responder that passes its responses on, and does not send them. */
   Responder into(Consumer<Reply> replies) {
-    return new Responder(node, guard, verified, (command, reply) -> replies.accept(reply));
+    return new Responder(node, guard, verified, reads, (command, reply) -> replies.accept(reply));
   }
 
-  /** Responds with the result of a read, or with the reason why it failed. */
+  /**
+   * Responds with the result of a read once its synced writes are on the disk, or with the reason
+   * why it failed.
+   */
   void reply(Command command, Supplier<Reply> reading) {
-    ifCurrent(command, () -> respond(command, reading.get()));
+    ifCurrent(
+        command,
+        () ->
+            reads.read(
+                reading, reply -> respond(command, reply), why -> refuse(command, Reason.of(why))));
   }
 
   void respond(Command command, Reply reply) {

@@ -115,7 +115,7 @@ public final class Vnode extends AbstractBehavior<Command> {
     this.node = dependencies.node();
     this.reader = new PartitionReader(store, node.id());
     var guard = new CommandGuard(node, dependencies.fences());
-    this.responder = new Responder(node, guard, dependencies.verified());
+    this.responder = new Responder(node, guard, dependencies.verified(), store.reads());
     this.records =
         new RecordCommands(store, dependencies, responder, VnodeExecutor::afterQueuedTasks);
     this.removals = new Removals(store, dependencies, reader, guard, responder);

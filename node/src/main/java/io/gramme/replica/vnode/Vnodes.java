@@ -138,8 +138,8 @@ public final class Vnodes extends AbstractBehavior<Input> {
     CommandGuard guard = new CommandGuard(node, dependencies.fences());
     Runnable scan =
         () ->
-            SearchFrames.send(
-                search, NodeSearch.begin(search, stores, guard, dependencies.verified()).finish());
+            NodeSearch.begin(search, stores, guard, dependencies.verified())
+                .finish(replies -> SearchFrames.send(search, replies));
     Bucket bucket = search.search().query().bucket();
     int places = 1 + search.targets().size() / TARGETS_PER_PLACE;
     if (scans.offer(bucket.type(), bucket.name(), places, scan)) return;

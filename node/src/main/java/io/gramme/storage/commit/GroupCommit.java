@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +28,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes to an engine in batches. It combines the waiting writes of all callers into one batch with
- * at most one sync (group commit, DeWitt et al. 1984). Reads include the waiting writes.
+ * at most one sync (group commit, DeWitt et al. 1984). Reads include the waiting writes, so a read
+ * whose result leaves the node must pass {@link #reads}.
  *
  * <p>A thread of its own writes the batches. One exception is a write with {@link Durability#OS}
  * when nothing else waits: its caller performs it, because waking another thread takes longer. A
@@ -55,6 +57,7 @@ public final class GroupCommit implements AutoCloseable {
    * A waiting write.
    *
    * @param freedBytes as in {@link #submitShrinking}; empty for other writes
+   * @param sync as in {@link PendingWrites#add}
    */
   private record Write(
       long number,
@@ -63,7 +66,8 @@ public final class GroupCommit implements AutoCloseable {
       WriteListener listener,
       long bytes,
       OptionalLong freedBytes,
-      long sinceNanos) {}
+      long sinceNanos,
+      CompletableFuture<Void> sync) {}
 
   /** Marks the write of {@link #syncAll}. */
   private record AfterAll(WriteListener listener) implements WriteListener {
@@ -83,6 +87,7 @@ public final class GroupCommit implements AutoCloseable {
   private final SpaceGuard space;
   private final Consumer<Throwable> onFailure;
   private final LongSupplier pauseClock;
+  private final HeldReads reads;
   private final PendingWrites pending;
   private final DeadRanges dead;
   private final Thread writer;
@@ -102,6 +107,10 @@ public final class GroupCommit implements AutoCloseable {
   private int unflushedObjects;
   private long unflushedBytes;
   private long lastNumber;
+
+  /** The writes up to this number need a sync, because they may contain a failed synced one. */
+  private long syncedThrough;
+
   private long refusedUntilNanos;
 
   /** The reason why the last batch failed; empty if it succeeded. */
@@ -137,7 +146,8 @@ public final class GroupCommit implements AutoCloseable {
     this.onFailure = onFailure;
     this.pauseClock = pauseClock;
     this.refusedUntilNanos = pauseClock.getAsLong();
-    this.pending = new PendingWrites(engine);
+    this.reads = new HeldReads(settings.queue());
+    this.pending = new PendingWrites(engine, reads);
     this.dead = new DeadRanges(engine);
     this.writer = new Thread(this::run, "storage-writer");
     writer.setDaemon(true);
@@ -232,7 +242,11 @@ public final class GroupCommit implements AutoCloseable {
       } else {
         long now = System.nanoTime();
         if (failing.isPresent() && durability == Durability.BUFFERED) actual = Durability.OS;
-        add(new Write(++lastNumber, List.copyOf(changes), actual, listener, bytes, freed, now));
+        CompletableFuture<Void> sync =
+            actual == Durability.SYNC ? new CompletableFuture<>() : PendingWrites.NO_SYNC;
+        add(
+            new Write(
+                ++lastNumber, List.copyOf(changes), actual, listener, bytes, freed, now, sync));
         batch = callerBatch(now);
       }
     } finally {
@@ -246,7 +260,7 @@ public final class GroupCommit implements AutoCloseable {
 
   private void add(Write write) {
     queue.add(write);
-    pending.add(write.number(), write.changes());
+    pending.add(write.number(), write.changes(), write.sync());
     unflushedObjects++;
     unflushedBytes += write.bytes();
     if (write.durability() != Durability.BUFFERED) awaited++;
@@ -287,6 +301,11 @@ public final class GroupCommit implements AutoCloseable {
         unflushedObjects < settings.queue().objects()
             && (unflushedObjects == 0 || unflushedBytes + bytes <= settings.queue().bytes());
     return fits ? Optional.empty() : Optional.of(WriteFailure.OVERLOADED);
+  }
+
+  /** Holds back the results of the reads of this writer until their writes are synced. */
+  public HeldReads reads() {
+    return reads;
   }
 
   /** The value of a key, with waiting writes. Throws like {@link Engine#get}. */
@@ -485,7 +504,10 @@ public final class GroupCommit implements AutoCloseable {
               Optional.empty(),
               !sync);
       if (wasFailing) LOG.info("The engine accepts writes again");
-      for (Write write : batch) notifyListener(write, WriteListener::stored);
+      for (Write write : batch) {
+        write.sync().complete(null);
+        notifyListener(write, WriteListener::stored);
+      }
     } catch (RuntimeException | Error e) {
       fail(batch, e);
     }
@@ -506,8 +528,9 @@ public final class GroupCommit implements AutoCloseable {
     else dead.write(changes, shrinking, sync);
   }
 
-  private static boolean includesSync(List<Write> batch) {
-    for (Write write : batch) if (write.durability() == Durability.SYNC) return true;
+  private boolean includesSync(List<Write> batch) {
+    for (Write write : batch)
+      if (write.durability() == Durability.SYNC || write.number() <= syncedThrough) return true;
     return false;
   }
 
@@ -527,7 +550,10 @@ public final class GroupCommit implements AutoCloseable {
     finishBatch(batch, totals -> totals.withFailedBatch(lostBuffered), Optional.of(reason), true);
     failures.incrementAndGet();
     WriteFailure ofBatch = full ? WriteFailure.DISK_FILLED : reason;
-    for (Write write : batch) notifyListener(write, listener -> listener.failed(ofBatch));
+    for (Write write : batch) {
+      write.sync().completeExceptionally(cause);
+      notifyListener(write, listener -> listener.failed(ofBatch));
+    }
   }
 
   /**
@@ -565,6 +591,7 @@ public final class GroupCommit implements AutoCloseable {
       totals = count.apply(totals);
       boolean wasFailing = failing.isPresent();
       failing = failure;
+      if (failure.isPresent() && includesSync(batch)) syncedThrough = lastNumber;
       unsynced = leavesUnsynced;
       committing = List.of();
       for (Write write : batch) {

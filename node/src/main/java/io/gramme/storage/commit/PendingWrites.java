@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -20,7 +21,18 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class PendingWrites {
 
-  private record Pending(long number, EntryChange change) {
+  /** The sync of a write that needs none. */
+  static final CompletableFuture<Void> NO_SYNC = CompletableFuture.completedFuture(null);
+
+  /**
+   * @param sync ends with the latest synced write of the key. A later change without a sync may
+   *     contain what that write has added
+   */
+  private record Pending(long number, EntryChange change, CompletableFuture<Void> sync) {
+
+    Pending after(Pending earlier) {
+      return sync.equals(NO_SYNC) ? new Pending(number, change, earlier.sync) : this;
+    }
 
     Optional<byte[]> value() {
       return change instanceof EntryChange.Put put ? Optional.of(put.value()) : Optional.empty();
@@ -31,16 +43,22 @@ final class PendingWrites {
   private static final int MAX_KEPT_SIZE = 1_024;
 
   private final Engine engine;
+  private final HeldReads reads;
   private volatile Map<Blob, Pending> latest = new ConcurrentHashMap<>();
   private int maxSize;
 
-  PendingWrites(Engine engine) {
+  PendingWrites(Engine engine, HeldReads reads) {
     this.engine = engine;
+    this.reads = reads;
   }
 
-  void add(long number, List<EntryChange> changes) {
+  /**
+   * @param sync ends when the write is synced or has failed; or {@link #NO_SYNC}
+   */
+  void add(long number, List<EntryChange> changes, CompletableFuture<Void> sync) {
     for (EntryChange change : changes) {
-      latest.put(Blob.wrap(change.key()), new Pending(number, change));
+      var pending = new Pending(number, change, sync);
+      latest.merge(Blob.wrap(change.key()), pending, (earlier, next) -> next.after(earlier));
     }
     maxSize = Math.max(maxSize, latest.size());
   }
@@ -51,7 +69,8 @@ final class PendingWrites {
    */
   void remove(long number, List<EntryChange> changes) {
     for (EntryChange change : changes) {
-      latest.remove(Blob.wrap(change.key()), new Pending(number, change));
+      latest.computeIfPresent(
+          Blob.wrap(change.key()), (key, last) -> last.number() == number ? null : last);
     }
     if (maxSize > MAX_KEPT_SIZE && latest.isEmpty()) {
       latest = new ConcurrentHashMap<>();
@@ -62,7 +81,14 @@ final class PendingWrites {
   /** The last value that was written to the key, stored or waiting. */
   Optional<byte[]> get(byte[] key) {
     Optional<Pending> pending = Optional.ofNullable(latest.get(Blob.wrap(key)));
-    return pending.isPresent() ? pending.get().value() : engine.get(key);
+    Optional<byte[]> value = pending.isPresent() ? valueOf(pending.get()) : engine.get(key);
+    value.ifPresent(reads::onValue);
+    return value;
+  }
+
+  private Optional<byte[]> valueOf(Pending pending) {
+    if (!pending.sync().equals(NO_SYNC)) reads.onUnsynced(pending.sync());
+    return pending.value();
   }
 
   /**
@@ -86,7 +112,7 @@ final class PendingWrites {
   }
 
   /** Merges the waiting writes into the entries of the engine. Both have the order of the scan. */
-  private static final class Merge implements EntryVisitor {
+  private final class Merge implements EntryVisitor {
 
     private final TreeMap<Blob, Pending> waiting;
     private final EntryVisitor visitor;
@@ -104,7 +130,7 @@ final class PendingWrites {
       while (isContinued
           && !waiting.isEmpty()
           && waiting.comparator().compare(waiting.firstKey(), at) <= 0) visitFirst();
-      if (isContinued && !overwritten) isContinued = visitor.visit(key, value);
+      if (isContinued && !overwritten) pass(key, value);
       return isContinued;
     }
 
@@ -114,8 +140,12 @@ final class PendingWrites {
 
     private void visitFirst() {
       Map.Entry<Blob, Pending> first = waiting.pollFirstEntry();
-      Optional<byte[]> value = first.getValue().value();
-      if (value.isPresent()) isContinued = visitor.visit(first.getKey().bytes(), value.get());
+      valueOf(first.getValue()).ifPresent(value -> pass(first.getKey().bytes(), value));
+    }
+
+    private void pass(byte[] key, byte[] value) {
+      reads.onValue(value);
+      isContinued = visitor.visit(key, value);
     }
   }
 }

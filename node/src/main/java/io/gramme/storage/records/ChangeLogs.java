@@ -155,8 +155,9 @@ public final class ChangeLogs {
 
   /**
    * Reads the log of a bucket, which begins now if there is none. The listener receives a page when
-   * its head and this start are synced, so a loss of power keeps the reader's position valid. A
-   * reader at the end of a log causes no access to the disk.
+   * its head and this start are synced, so a loss of power keeps the reader's position valid. The
+   * page also waits for the synced writes among its entries. A reader at the end of a log causes no
+   * access to the disk.
    *
    * @param id the log of the reader's position, or {@link LogPage#NO_LOG}. Another id than the
    *     current one requests a {@link LogRefill}
@@ -177,11 +178,20 @@ public final class ChangeLogs {
   }
 
   private void finishRead(Bucket bucket, LogRead read, int max, PageListener listener) {
+    writer
+        .reads()
+        .read(
+            () -> scan(bucket, read, max),
+            page ->
+                page.ifPresentOrElse(it -> read.respond(writer, it, listener), listener::failed),
+            why -> listener.failed());
+  }
+
+  /** The page of a read; empty if the log has ended meanwhile. */
+  private Optional<LogPage> scan(Bucket bucket, LogRead read, int max) {
     LogRead.Found found = read.scan(writer, max);
     // The upkeep may have deleted entries during the scan.
-    Optional<LogHead> head = current.head(bucket, read.head().id());
-    if (head.isEmpty()) listener.failed();
-    else read.respond(writer, found, head.get().trimmed(), listener);
+    return current.head(bucket, read.head().id()).map(head -> read.page(found, head.trimmed()));
   }
 
   /** The number of entries that this start has added. */

@@ -5,6 +5,7 @@ import io.gramme.core.model.Durability;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.storage.commit.GroupCommit;
+import io.gramme.storage.commit.HeldReads;
 import io.gramme.storage.commit.WriteListener;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StorageClosedException;
@@ -95,6 +96,11 @@ public final class HintStore {
     return reading(
         "the hint of " + key.path() + " for " + target,
         () -> writer.get(stored).map(value -> HintEntry.fromBytes(stored, value).hint()));
+  }
+
+  /** Holds back the results of reads until their writes are synced. */
+  public HeldReads reads() {
+    return writer.reads();
   }
 
   /** Replaces a hint, like {@link GroupCommit#submit}. */

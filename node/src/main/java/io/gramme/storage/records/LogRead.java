@@ -48,14 +48,16 @@ record LogRead(
     return new Found(entries, isCut[0]);
   }
 
-  /** Passes the page to the listener, after a sync if a loss of power could revert the head. */
-  void respond(
-      GroupCommit writer, Found found, LogPosition trimmed, ChangeLogs.PageListener listener) {
+  LogPage page(Found found, LogPosition trimmed) {
     List<LogPage.Entry> entries = found.entries();
     LogPosition reached = found.isCut() ? entries.get(entries.size() - 1).position() : end;
     boolean isRefilling = head.refill() == LogHead.Refill.REQUESTED;
-    LogPage page =
-        new LogPage(head.id(), isContinued, trimmed, entries, reached, found.isCut(), isRefilling);
+    return new LogPage(
+        head.id(), isContinued, trimmed, entries, reached, found.isCut(), isRefilling);
+  }
+
+  /** Passes the page to the listener, after a sync if a loss of power could revert the head. */
+  void respond(GroupCommit writer, LogPage page, ChangeLogs.PageListener listener) {
     if (log.synced.filter(synced -> synced.refill() == head.refill()).isPresent()) {
       listener.found(page);
       return;

@@ -11,6 +11,7 @@ import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import io.gramme.storage.commit.GroupCommit;
+import io.gramme.storage.commit.HeldReads;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.entries.ChecksummedValue;
 import io.gramme.storage.entries.EntryKind;
@@ -71,6 +72,11 @@ public final class NodeTerms {
             it ->
                 store(it.partition()).hasCompleteIndexes()
                     && !declared.isBuilding(it.key().bucket()));
+  }
+
+  /** Holds back the results of reads until their writes are synced. */
+  public HeldReads reads() {
+    return writer.reads();
   }
 
   public DeclaredIndexes declared() {

@@ -13,6 +13,7 @@ import io.gramme.core.model.Durability;
 import io.gramme.core.model.Key;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.commit.GroupCommit;
+import io.gramme.storage.commit.HeldReads;
 import io.gramme.storage.commit.WriteFailure;
 import io.gramme.storage.commit.WriteListener;
 import io.gramme.storage.engine.EntryChange;
@@ -399,6 +400,11 @@ public final class Store {
   /** See {@link PartitionIndexes#purge}. Any thread can call it. */
   synchronized PartitionIndexes.Purged purge(Key key, List<IndexTerm> stored) {
     return indexes.purge(key, stored);
+  }
+
+  /** Holds back the results of reads until their writes are synced. */
+  public HeldReads reads() {
+    return writer.reads();
   }
 
   /** The terms of all stores of this database. */

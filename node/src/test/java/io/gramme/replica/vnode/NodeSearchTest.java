@@ -30,6 +30,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 import org.junit.jupiter.api.AutoClose;
@@ -67,7 +68,7 @@ class NodeSearchTest {
 
   @Test
   void returnsEntriesOfAskedPartitionsUpToOnePosition() {
-    assertThat(begin(3, true).finish())
+    assertThat(finish(begin(3, true)))
         .containsExactly(
             new TermsOfNode(
                 ANN,
@@ -80,17 +81,17 @@ class NodeSearchTest {
   @Test
   void countsTargetsOfOneRequestOnlyTogether() {
     secondRequest = 0;
-    assertThat(begin(3, true).finish())
+    assertThat(finish(begin(3, true)))
         .containsExactly(
             new TermsOfNode(
                 ANN, List.of(new Part(0, entries(0, 1, 3))), entry(3), false, Set.of()));
     verified.markUnverified(1);
-    assertThat(begin(3, true).finish()).containsExactly(new Refused(0, ANN, Reason.UNVERIFIED));
+    assertThat(finish(begin(3, true))).containsExactly(new Refused(0, ANN, Reason.UNVERIFIED));
   }
 
   @Test
   void respondsToEachTargetOfReleaseWithSumOfItsLimits() {
-    assertThat(begin(2, false).finish())
+    assertThat(finish(begin(2, false)))
         .containsExactly(
             new TermsFound(0, ANN, new IndexPage(entries(0, 3), entry(4), false)),
             new TermsFound(1, ANN, new IndexPage(entries(1, 4), entry(4), false)));
@@ -140,7 +141,7 @@ class NodeSearchTest {
   @Test
   void rejectsAllTargetsAfterDeadline() {
     nowMillis = 60_001;
-    assertThat(begin(9, true).finish())
+    assertThat(finish(begin(9, true)))
         .containsExactly(
             new Refused(0, ANN, Reason.DEADLINE_PASSED),
             new Refused(1, ANN, Reason.DEADLINE_PASSED));
@@ -152,7 +153,7 @@ class NodeSearchTest {
   }
 
   private static void assertOnlySecondCounts(NodeSearch search, Reason ofFirst) {
-    assertThat(search.finish())
+    assertThat(finish(search))
         .containsExactly(
             new Refused(0, ANN, ofFirst),
             new TermsOfNode(
@@ -180,5 +181,11 @@ class NodeSearchTest {
 
   private static TermEntry entry(int key) {
     return new TermEntry(RED.from(), Blob.utf8("" + key));
+  }
+
+  private static List<Reply> finish(NodeSearch search) {
+    CompletableFuture<List<Reply>> replies = new CompletableFuture<>();
+    search.finish(replies::complete);
+    return replies.join();
   }
 }

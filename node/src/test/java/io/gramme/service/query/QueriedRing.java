@@ -318,7 +318,10 @@ final class QueriedRing implements QueryEffect.Shell {
                       search.search(), List.of(it), false, search.deadlineMillis(), UNUSED))
           .<Reply>flatMap(single -> replies(node, single).stream())
           .toList();
-    return NodeSearch.begin(search, partition -> store(node, partition), guard, verified).finish();
+    CompletableFuture<List<Reply>> replies = new CompletableFuture<>();
+    NodeSearch.begin(search, partition -> store(node, partition), guard, verified)
+        .finish(replies::complete);
+    return replies.join();
   }
 
   @Override
