@@ -63,9 +63,8 @@ final class Database {
     return loss.voids(guarantee) && !isOmitted;
   }
 
-  /** An engine writes what it finds in its log to a synced table. */
   void open() {
-    disk.sync();
+    disk.open();
     isSuspect = false;
   }
 

@@ -30,6 +30,9 @@ final class Disk implements Engine {
   private final List<Batch> unsynced = new ArrayList<>();
   private final Set<byte[]> garbage = Collections.newSetFromMap(new IdentityHashMap<>());
 
+  /** The batch whose sync has failed. Only the log has it, and the engine takes no other. */
+  private Optional<List<EntryChange>> doubtful = Optional.empty();
+
   private boolean skipsNextSync;
 
   /**
@@ -50,14 +53,37 @@ final class Disk implements Engine {
   public void write(List<EntryChange> changes, boolean sync) {
     boolean skipsSync = skipsNextSync && changes.isEmpty();
     skipsNextSync = false;
-    if (world.random.chance(machine.hardware.failuresPerMille))
+    if (sync && machine.hardware.failsNextSync && doubtful.isEmpty()) failSync(changes);
+    if (doubtful.isPresent() || world.random.chance(machine.hardware.failuresPerMille))
       throw new StorageFailedException("the disk fails");
+    append(changes);
+    if (skipsSync) return;
+    if (sync && (!world.has(PlantedFault.VOTES_NOT_SYNCED) || hasVoterEntry(changes))) sync();
+  }
+
+  private void append(List<EntryChange> changes) {
     Batch batch = new Batch(new ArrayList<>(changes.size()), new ArrayList<>());
     for (EntryChange change : changes) if (!isIgnored(change)) write(change, batch);
     unsynced.add(batch);
     for (StoredCopy copy : batch.copies()) world.observers.onStored(machine, copy, Durability.OS);
-    if (skipsSync) return;
-    if (sync && (!world.has(PlantedFault.VOTES_NOT_SYNCED) || hasVoterEntry(changes))) sync();
+  }
+
+  /** The node restarts by itself, and its process has no clean stop. */
+  private void failSync(List<EntryChange> changes) {
+    machine.hardware.failsNextSync = false;
+    doubtful = Optional.of(changes);
+    world.count(Event.FAILED_SYNCS, machine.id);
+    world.disturbances.add();
+    machine
+        .process()
+        .ifPresent(it -> it.after(world.random.below(300), () -> machine.crash(false, 100)));
+  }
+
+  /** A start reads the log, and writes its content to a synced table. */
+  void open() {
+    doubtful.filter(batch -> world.random.chance(500)).ifPresent(this::append);
+    doubtful = Optional.empty();
+    sync();
   }
 
   @Override
@@ -127,6 +153,7 @@ final class Disk implements Engine {
   /** Returns the number of lost batches. */
   int losePower() {
     RandomSource random = world.random;
+    doubtful = Optional.empty();
     int lost = random.chance(700) ? unsynced.size() : random.between(0, unsynced.size());
     for (int i = 0; i < lost; i++) unsynced.remove(unsynced.size() - 1).undo().forEach(this::apply);
     return lost;
@@ -172,6 +199,7 @@ final class Disk implements Engine {
 
   /** Loses entries, as if their tables were set aside. */
   void lose(Predicate<byte[]> isLost) {
+    doubtful = Optional.empty();
     sync();
     for (byte[] key : List.copyOf(entries.keySet()))
       if (isLost.test(key)) apply(new EntryChange.Delete(key));

@@ -5,14 +5,25 @@ import io.gramme.core.ring.Ring;
 import io.gramme.storage.Loss;
 import io.gramme.storage.entries.EntryKind;
 import io.gramme.storage.records.StoredCopy;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** The faults that replace or damage the data directory of one machine. */
 public final class DiskFaults {
 
   private record Copy(Directory directory, Ring ring, long atMillis) {}
+
+  private static final Set<Loss> OF_SYNCED_WRITES =
+      EnumSet.of(
+          Loss.EMPTY_DIRECTORY,
+          Loss.DAMAGED_TABLE,
+          Loss.DAMAGED_ENTRY,
+          Loss.LOST_DATABASE,
+          Loss.OLDER_COPY,
+          Loss.RESTORE);
 
   private final Machine machine;
   private final World world;
@@ -29,6 +40,11 @@ public final class DiskFaults {
     this.machine = machine;
     this.world = machine.world;
     this.random = world.random;
+  }
+
+  /** Whether a loss is that of a disk. No other may take a synced write. */
+  public static boolean takesSyncedWrites(Loss loss) {
+    return OF_SYNCED_WRITES.contains(loss);
   }
 
   /** The new directory receives the ring of any member, which may be outdated. */

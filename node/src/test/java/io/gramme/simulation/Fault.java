@@ -3,6 +3,7 @@ package io.gramme.simulation;
 /** The kinds of faults. A {@link Scenario} selects some, and the {@link Nemesis} injects them. */
 public enum Fault {
   KILL,
+  /** A machine keeps only what it has synced, and perhaps a torn write. */
   LOSE_POWER,
   /** All machines lose their power at once. */
   BLACK_OUT,
@@ -28,6 +29,8 @@ public enum Fault {
   OLD_DISK,
   FULL_DISK,
   FAILING_DISK,
+  /** One sync fails. The log has its batch, which the next start may find. */
+  FAILING_SYNC,
   SLOW_DISK,
   /** A clock gets another error, within the limit of the scenario. */
   SKEW_CLOCK,

@@ -5,6 +5,7 @@ public final class Hardware {
 
   boolean isFull;
   int failuresPerMille;
+  boolean failsNextSync;
 
   /** The longest time of a batch; 0 for the time of the scenario. */
   int slowMillis;
@@ -19,12 +20,13 @@ public final class Hardware {
 
   /** Whether writes are fast and never fail. */
   public boolean isGood() {
-    return failuresPerMille == 0 && slowMillis == 0;
+    return failuresPerMille == 0 && !failsNextSync && slowMillis == 0;
   }
 
   void repair() {
     isFull = false;
     failuresPerMille = 0;
+    failsNextSync = false;
     slowMillis = 0;
   }
 }

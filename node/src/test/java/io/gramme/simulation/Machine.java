@@ -22,6 +22,8 @@ import java.util.function.Consumer;
 /** What outlives a process: the data directory, the clock and the address. */
 public final class Machine {
 
+  private static final int TORN_LOGS_PER_MILLE = 100;
+
   public final NodeId id;
   public final World world;
   public final Hardware hardware = new Hardware();
@@ -232,7 +234,17 @@ public final class Machine {
                 directory.records.disk.losePower() + directory.hints.disk.losePower());
           directory.apply(loss);
         });
+    if (losesPower && world.random.chance(TORN_LOGS_PER_MILLE)) tearLog();
     world.timeline.after(downMillis, this::start);
+  }
+
+  /**
+   * The log ends with a write of its full length, of which a part has not reached the disk. A start
+   * cannot tell that from a damaged synced write. A shorter or padded end is a lost batch.
+   */
+  private void tearLog() {
+    world.count(Event.TORN_LOGS, id);
+    losing(Loss.CHANGED_LAST_WRITE, () -> directory.records.apply(Loss.CHANGED_LAST_WRITE));
   }
 
   /** Writes all that waits, and ends the process. */

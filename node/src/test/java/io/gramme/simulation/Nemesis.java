@@ -76,7 +76,8 @@ public final class Nemesis {
         () -> {
           if (!isActive) return;
           Machine machine = world.members.anyParticipant();
-          if (faults.contains(Fault.RESTORE) && random.chance(300)) machine.disks.backUp();
+          if (faults.contains(Fault.RESTORE) && random.chance(300))
+            new Coincidence(world).victims(Fault.RESTORE, machine).forEach(it -> it.disks.backUp());
           strike(machine);
           next();
         });
@@ -84,7 +85,9 @@ public final class Nemesis {
 
   /** Injects any fault of the scenario now. */
   public void strike(Machine machine) {
-    if (isActive && !faults.isEmpty()) inject(random.any(faults), machine);
+    if (!isActive || faults.isEmpty()) return;
+    Fault fault = random.any(faults);
+    for (Machine each : new Coincidence(world).victims(fault, machine)) inject(fault, each);
   }
 
   private void inject(Fault fault, Machine machine) {
@@ -113,6 +116,7 @@ public final class Nemesis {
               machine,
               () -> hardware.failuresPerMille = random.between(50, 600),
               () -> hardware.failuresPerMille = 0);
+      case FAILING_SYNC -> hardware.failsNextSync = true;
       case SLOW_DISK ->
           during(
               fault,

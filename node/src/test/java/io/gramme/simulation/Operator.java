@@ -70,9 +70,12 @@ public final class Operator {
   }
 
   private Member member(NodeId id) {
-    return world.scenario.hasZones
-        ? Member.of(id).inZone("zone" + IDS.indexOf(id) % 3)
-        : Member.of(id);
+    return world.scenario.hasZones ? Member.of(id).inZone(zoneOf(id)) : Member.of(id);
+  }
+
+  /** The zone of a machine, if the scenario has zones. */
+  String zoneOf(NodeId id) {
+    return "zone" + IDS.indexOf(id) % 3;
   }
 
   /** Tries to change the members again and again, until the faults end. */

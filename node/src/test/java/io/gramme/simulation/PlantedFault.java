@@ -10,6 +10,8 @@ public enum PlantedFault {
   NONE,
   /** A replica acknowledges a write before it is stored. */
   ACKNOWLEDGE_BEFORE_STORING,
+  /** A replica returns a record that still waits for its sync. */
+  READ_SHOWS_UNSYNCED_WRITE,
   /** A node uses its old counter although its disk has lost writes. */
   REUSE_DOT_AFTER_LOST_TAIL,
   /** A hint is deleted when it is sent, before its target stores it. */

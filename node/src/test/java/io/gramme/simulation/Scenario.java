@@ -51,6 +51,9 @@ public final class Scenario {
   /** Each fault lasts for up to one of these times. */
   public List<Integer> faultMillis = List.of(1_000, 12_000, 12_000);
 
+  /** The share of the faults that strike several machines at once, see {@link Coincidence}. */
+  public int coincidencesPerMille;
+
   /** The share of the splits that outlast the grace period of tombstones. */
   public int longSplitsPerMille;
 
@@ -126,6 +129,7 @@ public final class Scenario {
       if (random.chance(isCommon ? 750 : 400)) faults.add(fault);
     }
     losesMajorities = random.chance(300);
+    coincidencesPerMille = random.any(List.of(0, 150, 500));
     storm =
         new Network.Conditions(
             random.any(List.of(0, 10, 50, 200)),

@@ -19,6 +19,7 @@ import io.gramme.service.backup.RecordBatch;
 import io.gramme.service.bulk.Range;
 import io.gramme.service.bulk.RangeDeletion;
 import io.gramme.simulation.Clients;
+import io.gramme.simulation.DiskFaults;
 import io.gramme.simulation.KeyValue;
 import io.gramme.simulation.Machine;
 import io.gramme.simulation.NodeProcess;
@@ -251,11 +252,7 @@ public final class BulkClients implements Clients {
   /** Limit "Bulk work after a lost disk". */
   @Override
   public void beforeLoss(Machine machine, Loss loss) {
-    hasLostDisk |= takesSyncedWrites(loss);
-  }
-
-  static boolean takesSyncedWrites(Loss loss) {
-    return loss != Loss.KILL && loss != Loss.POWER_LOSS && loss != Loss.FAILED_WRITE;
+    hasLostDisk |= DiskFaults.takesSyncedWrites(loss);
   }
 
   @Override

@@ -27,6 +27,7 @@ import io.gramme.service.backup.RecordBatch;
 import io.gramme.service.bulk.Range;
 import io.gramme.service.bulk.RangeDeletion;
 import io.gramme.simulation.Clients;
+import io.gramme.simulation.DiskFaults;
 import io.gramme.simulation.KeyValue;
 import io.gramme.simulation.Machine;
 import io.gramme.simulation.NodeProcess;
@@ -280,7 +281,7 @@ public final class HiddenSiblingClients implements Clients {
 
   @Override
   public void beforeLoss(Machine machine, Loss loss) {
-    if (BulkClients.takesSyncedWrites(loss)) histories.values().forEach(SiblingHistory::onLostDisk);
+    if (DiskFaults.takesSyncedWrites(loss)) histories.values().forEach(SiblingHistory::onLostDisk);
   }
 
   @Override

@@ -41,6 +41,7 @@ public final class FeedHistories implements Histories {
           Fault.KILL,
           Fault.LOSE_POWER,
           Fault.BLACK_OUT,
+          Fault.FAILING_SYNC,
           Fault.PAUSE,
           Fault.SPLIT,
           Fault.DISTRUST,

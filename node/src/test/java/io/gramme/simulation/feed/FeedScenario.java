@@ -90,8 +90,13 @@ final class FeedScenario {
         "allow_mult", random.chance(500),
         "notfound_ok", random.chance(800),
         "w", random.any(List.<Object>of(1, "quorum")),
-        "gramme_durability", random.any(List.of("os", "os", "sync", "buffered")),
+        "gramme_durability", random.any(List.of("sync", "sync", "os", "buffered")),
         "gramme_strict_quorum", random.chance(200));
+  }
+
+  /** Whether a write waits for the disk. */
+  boolean isSynced() {
+    return isConsistent || properties.get(BucketProperties.DURABILITY).equals("sync");
   }
 
   @Override

@@ -56,10 +56,20 @@ final class FaultyReplicas implements Observer {
     if (world.has(PlantedFault.WRITE_MISSES_DECLARATION)) missDeclaration(at, command, vnode);
     else if (command instanceof Merge it) merge(at, it, vnode);
     else if (command instanceof CreateVersion it) create(at, it, vnode);
+    else if (command instanceof VnodeProtocol.Get it
+        && world.has(PlantedFault.READ_SHOWS_UNSYNCED_WRITE)) readAtOnce(at, it);
     else if (command instanceof FindKeys it) search(at, it, vnode);
     else if (command instanceof SyncMatching it && world.has(PlantedFault.REAP_UNCONFIRMED))
       it.replyTo().tell(new MatchingSynced(it.request(), at.id(), it.entries()));
     else vnode.accept(command);
+  }
+
+  private static void readAtOnce(NodeProcess at, VnodeProtocol.Get get) {
+    LocalRecord record = at.machine.record(get.key());
+    get.replyTo()
+        .tell(
+            new VnodeProtocol.KeyRead(
+                get.request(), at.id(), record.siblings(), record.policy(), true));
   }
 
   /** Deletes the entries of fields after a write, while the node builds an index. */

@@ -339,7 +339,17 @@ final class KeyHistory {
    */
   Events returned(Siblings siblings, Context context) {
     checkReader("a reader", siblings, context.seen());
+    if (item.settings().durability() == Durability.SYNC) checkEverSynced(siblings);
     return known(siblings, context.seen());
+  }
+
+  /** Checks that a client receives no version that a loss of power could take from the ring. */
+  private void checkEverSynced(Siblings siblings) {
+    Events unsynced = numbersOf(siblings);
+    for (Events ofNode : everStored.get(Durability.SYNC).values())
+      unsynced = unsynced.without(ofNode);
+    if (!unsynced.isEmpty())
+      throw broken("I1: a client receives " + unsynced + ", which no disk has synced");
   }
 
   /** Checks the siblings of a replica, and what a reader of them would receive. */

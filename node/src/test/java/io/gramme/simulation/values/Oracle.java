@@ -9,17 +9,16 @@ import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.TransferMark;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.request.coordination.WritePlan;
+import io.gramme.simulation.DiskFaults;
 import io.gramme.simulation.Machine;
 import io.gramme.simulation.ViolationException;
 import io.gramme.simulation.World;
 import io.gramme.storage.Loss;
 import io.gramme.storage.records.StoredCopy;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Records the exact history of all keys and checks the invariants. No acknowledged write is lost
@@ -32,16 +31,6 @@ final class Oracle {
 
   /** More than the difference between two correct clocks. */
   static final long MAX_WRONG_MILLIS = 5_000;
-
-  /** The faults that take synced writes. */
-  private static final Set<Loss> OF_DISKS =
-      EnumSet.of(
-          Loss.EMPTY_DIRECTORY,
-          Loss.DAMAGED_TABLE,
-          Loss.DAMAGED_ENTRY,
-          Loss.LOST_DATABASE,
-          Loss.OLDER_COPY,
-          Loss.RESTORE);
 
   private final Cluster cluster;
   private final World world;
@@ -117,7 +106,7 @@ final class Oracle {
         new BeforeLoss(
             world.members.latestRing(),
             histories.stream().map(it -> held(it, List.of(machine))).toList()));
-    if (OF_DISKS.contains(loss)) promises.forEach(it -> it.beforeDiskLoss(machine));
+    if (DiskFaults.takesSyncedWrites(loss)) promises.forEach(it -> it.beforeDiskLoss(machine));
     else if (loss == Loss.POWER_LOSS) promises.forEach(it -> it.onLoss(machine));
   }
 
@@ -125,7 +114,7 @@ final class Oracle {
   void afterLoss(Machine machine, Loss loss) {
     BeforeLoss before = losing.remove(machine.id);
     if (before == null) return;
-    boolean isOfDisk = OF_DISKS.contains(loss);
+    boolean isOfDisk = DiskFaults.takesSyncedWrites(loss);
     if (isOfDisk) lastDiskLossMillis.put(machine.id, world.now());
     if (isOfDisk || loss == Loss.POWER_LOSS) cluster.onDiskLoss(machine);
     for (KeyHistory history : histories) {

@@ -23,6 +23,7 @@ import io.gramme.request.coordination.RenewalPlan;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.simulation.Clients;
+import io.gramme.simulation.DiskFaults;
 import io.gramme.simulation.KeyValue;
 import io.gramme.simulation.Machine;
 import io.gramme.simulation.NodeProcess;
@@ -249,8 +250,7 @@ public final class SessionClients implements Clients {
   /** All writes of the bucket are synced. */
   @Override
   public void beforeLoss(Machine machine, Loss loss) {
-    if (loss != Loss.KILL && loss != Loss.POWER_LOSS)
-      sessions.values().forEach(it -> it.isExcused = true);
+    if (DiskFaults.takesSyncedWrites(loss)) sessions.values().forEach(it -> it.isExcused = true);
   }
 
   @Override

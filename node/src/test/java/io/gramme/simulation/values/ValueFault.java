@@ -19,6 +19,7 @@ public record ValueFault(String pattern, List<Fault> faults) {
 
   static {
     add(PlantedFault.ACKNOWLEDGE_BEFORE_STORING, "I1: .*");
+    add(PlantedFault.READ_SHOWS_UNSYNCED_WRITE, "I1: .* which no disk has synced", Fault.SLOW_DISK);
     add(
         PlantedFault.REUSE_DOT_AFTER_LOST_TAIL,
         "I2: the dot .* is used twice",

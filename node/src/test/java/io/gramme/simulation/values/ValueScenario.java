@@ -177,7 +177,7 @@ public record ValueScenario(
         random.between(1, replicas),
         write,
         reconciliation(random),
-        random.any(List.of(Durability.values())),
+        random.chance(400) ? Durability.SYNC : random.any(List.of(Durability.values())),
         random.below(write + 1),
         random.chance(200));
   }
