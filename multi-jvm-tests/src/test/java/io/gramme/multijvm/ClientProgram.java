@@ -57,7 +57,6 @@ final class ClientProgram implements AutoCloseable {
   private final AtomicInteger rounds = new AtomicInteger();
   private final List<Thread> threads = new ArrayList<>();
   private final Queue<Unanswered> unanswered = new ConcurrentLinkedQueue<>();
-  private volatile List<NodeProcess> resetting = List.of();
   private volatile boolean closed;
 
   private ClientProgram(String name, ClientSettings settings, List<NodeProcess> nodes) {
@@ -96,19 +95,6 @@ final class ClientProgram implements AutoCloseable {
     ClientProgram program = new ClientProgram(name, settings, nodes);
     program.threads.forEach(Thread::start);
     return program;
-  }
-
-  /**
-   * Accepts that a node of a release ends a connection without a response, whatever the effect of
-   * the request.
-   */
-  void acceptResetsBy(NodeProcess node) {
-    resetting = List.of(node);
-  }
-
-  /** Ends {@link #acceptResetsBy}, when no node of a release is left. */
-  void acceptNoResets() {
-    resetting = List.of();
   }
 
   /** Waits for more requests, and asserts that none has failed. */
@@ -168,7 +154,6 @@ final class ClientProgram implements AutoCloseable {
       request.run();
       acknowledged.acknowledged(path, line);
     } catch (GrammeException e) {
-      if (resetting.stream().anyMatch(node -> isEndedBy(node, e))) return;
       if (nodes.stream().anyMatch(node -> node.wasStoppingSince(begunNanos) && isEndedBy(node, e)))
         unanswered.add(new Unanswered(path, line));
       else failures.add("write of " + line + " to " + path + " at " + begun + ": " + e);

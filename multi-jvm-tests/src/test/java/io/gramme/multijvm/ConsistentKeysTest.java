@@ -146,7 +146,6 @@ class ConsistentKeysTest {
       three.kill();
       additions.assertCountedAt(one.client(), PHASES * ADDITIONS_PER_PHASE * Additions.CLIENTS);
     }
-    assertSecondReleaseRefusesDirectoryOf(three);
   }
 
   private static void killAndStartAll(NodeProcess node) {
@@ -181,13 +180,6 @@ class ConsistentKeysTest {
     JVMS.awaitSettled();
     Waiting.that("all transfers are settled").until(operator::isSettled);
     awaitVotes(successor);
-  }
-
-  private static void assertSecondReleaseRefusesDirectoryOf(NodeProcess node) {
-    node.install(ReleasedVersion.classesOfSecond());
-    node.start();
-    assertThat(node.jvm().exitCode()).as("exit code of %s", node).isNotZero();
-    assertThat(node.jvm().output()).contains("has the disk format 3");
   }
 
   private static Replicas replicas() {

@@ -17,22 +17,6 @@ final class DeclaredKeys {
     return client.putProperties(BUCKET, "{\"gramme_indexes\":{\"round_int\":\"/round\"}}");
   }
 
-  static NodeResponse declareNumbers(StoreClient client) {
-    return client.send(
-        client
-            .request("/buckets/" + BUCKET + "/indexes/round_num")
-            .header("Content-Type", "application/json")
-            .PUT(BodyPublishers.ofString("{\"field\":\"/round\"}")));
-  }
-
-  /** A release would misread the later kinds, and scan in the wrong order. */
-  static void assertRefusesLaterFunctions(StoreClient client) {
-    NodeResponse descending =
-        client.send(client.request("/buckets/" + BUCKET + "/index/$bucket/_?order=desc"));
-    assertThat(List.of(declareNumbers(client), descending))
-        .allMatch(it -> it.status() == 409 && it.body().contains("n2, n3"));
-  }
-
   /** Gives each key a new term, at all replicas. */
   void change(StoreClient client) {
     round++;

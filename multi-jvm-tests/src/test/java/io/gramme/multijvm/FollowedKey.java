@@ -24,14 +24,7 @@ final class FollowedKey {
     assertThat(waiting.join().body()).isEqualTo("second");
   }
 
-  /** A version without watches responds at once. The client's timeout is shorter than the wait. */
-  static void assertIgnoresWait(StoreClient released) {
-    String tag = StoreClient.retrying(() -> released.get(KEY)).header("ETag");
-    assertThat(StoreClient.retrying(() -> watch(released, tag, 60_000)).status()).isEqualTo(304);
-  }
-
-  /** Requests the feed of the bucket. */
-  static NodeResponse requestFeed(StoreClient client) {
+  private static NodeResponse requestFeed(StoreClient client) {
     return client.putProperties(KEY.bucket(), "{\"gramme_changes\":true}");
   }
 

@@ -118,7 +118,7 @@ final class Jvms
     return this;
   }
 
-  /** This cluster with an open Redis port on each node that has this version. */
+  /** This cluster with an open Redis port on each node. */
   Jvms withRedisPort() {
     hasRedisPort = true;
     return this;
@@ -354,8 +354,7 @@ final class Jvms
     if (number <= initialNodes) lines.add("gramme.seeds = [" + String.join(", ", seeds) + "]");
     if (!zones.isEmpty()) lines.add("gramme.node.zone = " + zones.get(number - 1));
     if (levelDbNodes.contains(number)) lines.add("gramme.storage.engine = leveldb-jni");
-    // The deprecated name, because nodes of the released version know only this one.
-    lines.add("gramme.dev.detours = {" + String.join(", ", overrides) + "}");
+    lines.add("gramme.dev.http-overrides = {" + String.join(", ", overrides) + "}");
     lines.add("pekko.remote.artery.bind.hostname = \"127.0.0.1\"");
     lines.add(
         "pekko.remote.artery.advanced.tcp.outbound-client-hostname = \""

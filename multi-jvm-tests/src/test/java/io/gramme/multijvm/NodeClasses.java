@@ -18,15 +18,13 @@ import java.util.stream.Stream;
  *
  * @param options the Java options with the class path and the class archive
  * @param mainClass the class that starts a node
- * @param hasPbPort whether it has the port for Protocol Buffers; 0.1.0 rejects its settings
  */
-record NodeClasses(List<String> options, String mainClass, boolean hasPbPort) {
+record NodeClasses(List<String> options, String mainClass) {
 
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
   private static final Pattern MAIN_CLASS = Pattern.compile("(?m)^MAIN_CLASS=(\\S+)$");
 
-  private static final NodeClasses THIS_BUILD =
-      new NodeClasses(found(), Main.class.getName(), true);
+  private static final NodeClasses THIS_BUILD = new NodeClasses(found(), Main.class.getName());
 
   NodeClasses {
     options = List.copyOf(options);
@@ -53,7 +51,6 @@ record NodeClasses(List<String> options, String mainClass, boolean hasPbPort) {
               .orElseThrow(() -> new IllegalStateException(root + " is not a built source tree"));
       Matcher main = MAIN_CLASS.matcher(Files.readString(root.resolve("scripts/lib/node.sh")));
       if (!main.find()) throw new IllegalStateException(root + " does not name its main class");
-      boolean hasPbPort = Files.isDirectory(root.resolve("api-pb"));
       // Without a class archive, each start would verify all classes again.
       List<String> options =
           List.of(
@@ -61,7 +58,7 @@ record NodeClasses(List<String> options, String mainClass, boolean hasPbPort) {
               "-XX:-BytecodeVerificationRemote",
               "-cp",
               jars(distribution));
-      return new NodeClasses(options, main.group(1), hasPbPort);
+      return new NodeClasses(options, main.group(1));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -87,10 +84,8 @@ record NodeClasses(List<String> options, String mainClass, boolean hasPbPort) {
     }
   }
 
-  /** Up to 0.5.0, the module of the HTTP port also builds the distribution. */
   private static Path built(Path root) {
-    String module = Files.isDirectory(root.resolve("server")) ? "server" : "api-http";
-    return root.resolve(module).resolve("target");
+    return root.resolve("server").resolve("target");
   }
 
   private static Optional<Path> distribution(Path root) throws IOException {

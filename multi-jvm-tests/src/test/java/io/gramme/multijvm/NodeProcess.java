@@ -155,11 +155,9 @@ final class NodeProcess {
   private void launch(List<String> by, String name, List<String> given) {
     if (isRunning()) throw new IllegalStateException(id + " runs already");
     List<String> all = new ArrayList<>(given);
-    if (classes.hasPbPort()) all.add("-Dgramme.pb.port=" + pbPort);
+    all.add("-Dgramme.pb.port=" + pbPort);
     // The test network needs two settings of Pekko, and their trial takes a quarter of a start.
-    if (classes.equals(NodeClasses.ofThisBuild())) all.add("-Dgramme.dev.trial-start=off");
-    // The releases reject the settings of the Redis port.
-    else all.removeIf(option -> option.startsWith("-Dgramme.redis."));
+    all.add("-Dgramme.dev.trial-start=off");
     Path log = folder.resolve("log.txt");
     running = Optional.of(Jvm.startBy(by, classes, name, configuration, log, all));
     paused = false;
@@ -251,10 +249,13 @@ final class NodeProcess {
 
   /** Waits until all replicas of the node are verified. */
   void awaitVerified() {
-    // The deprecated name, because nodes of the released version are tested too.
     Waiting.that(this + " has verified all replicas")
         .until(
-            () -> client.object("/admin/anti-entropy").get("owed_since_starts").equals(List.of()));
+            () ->
+                client
+                    .object("/admin/anti-entropy")
+                    .get("pending_repair_starts")
+                    .equals(List.of()));
   }
 
   /** Asserts that the node has decoded all messages of other nodes. */

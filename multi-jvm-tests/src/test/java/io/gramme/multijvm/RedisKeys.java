@@ -6,10 +6,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Keys of the Redis port in a ring with nodes of a release. Those of 0.3.0 vote but cannot run its
- * commands.
- */
+/** Keys of the Redis port in a ring with nodes of a release. */
 final class RedisKeys {
 
   /** So many that each node is the first primary of some. */
@@ -28,8 +25,8 @@ final class RedisKeys {
         .isEqualTo(204);
   }
 
-  /** The port counts on from {@code start}, and the release reads the results. */
-  static void assertCountedBeside(RedisTools redis, StoreClient released, int start) {
+  /** The port counts on from {@code start}, and a node of the other version reads the results. */
+  static void assertCountedBeside(RedisTools redis, StoreClient other, int start) {
     String next = String.valueOf(start + 1);
     for (int i = 0; i < KEYS; i++) {
       String name = "visits-" + i;
@@ -40,7 +37,7 @@ final class RedisKeys {
                 assertThat(redis.cli("INCR", name)).isEqualTo(next);
               });
       String path = "/types/redis/buckets/db0/keys/" + name;
-      assertThat(StoreClient.retrying(() -> released.send(released.request(path))).body())
+      assertThat(StoreClient.retrying(() -> other.send(other.request(path))).body())
           .isEqualTo(next);
     }
   }

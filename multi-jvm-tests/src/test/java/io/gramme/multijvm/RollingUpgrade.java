@@ -37,8 +37,8 @@ final class RollingUpgrade {
             "gramme.ring.partitions = 16",
             "gramme.hints.bytes-limit = 64 KiB",
             "gramme.anti-entropy.every = 10s",
-            "gramme.tombstones { grace = 10s, settle = 2s, look-every = 1s }",
-            "gramme.expiry { look-every = 1s, margin = 1s }");
+            "gramme.tombstones { grace = 10s, reap-delay = 2s, scan-every = 1s }",
+            "gramme.expiry { scan-every = 1s, margin = 1s }");
     return Jvms.three(name, Stream.concat(common, Stream.of(settings)).toArray(String[]::new));
   }
 

@@ -45,11 +45,7 @@ class SecurityTest {
     for (IssuedCertificates each : List.of(certificates, next)) each.issue("n1", "n2", "n3");
     try (Registers registers = Registers.begin("levels", nodes);
         ClientProgram plain = ClientProgram.begin("plain", nodes)) {
-      for (NodeProcess node : nodes) {
-        if (LongForm.IS_ON) plain.acceptResetsBy(node);
-        restart(node, certificates.at(node.id()).toString());
-      }
-      plain.acceptNoResets();
+      for (NodeProcess node : nodes) restart(node, certificates.at(node.id()).toString());
       try (ClientProgram encrypted = ClientProgram.begin("encrypted", https())) {
         change("speak");
         // By the steps of docs/operate/secure.md.

@@ -4,21 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.documents.Documents;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /**
  * A response of a real node. A folder below {@code golden} holds the responses of one ring at one
- * time. Its name begins with the commit if the ring ran a released version. It ends in {@code
- * -edited} if the responses were changed to show a rare state or an earlier version. The files only
- * grow.
+ * time. Its name ends in {@code -edited} if the responses were changed to show a rare state.
  *
  * <p>{@code admin-ring-changes.json} is the response to {@code GET /admin/ring/changes}, and {@code
  * post-admin-reload.json} that to a POST. A status other than 200 stands before {@code .json}.
@@ -54,24 +50,13 @@ public record GoldenFile(Path path) {
 
   /**
    * Reads the file into records and writes these again. The JSON must be the same, also in its
-   * order. A file of a released version can have fewer fields.
+   * order.
    */
   public <T extends Record> void assertKeptBy(Class<T> type) {
     JsonNode golden = tree();
     JsonNode written =
         Documents.tree(
             golden.isArray() ? Documents.readList(golden, type) : Documents.read(golden, type));
-    boolean isReleased = path.getParent().getFileName().toString().matches("[0-9a-f]{7}.*");
-    if (isReleased) retainFieldsOf(golden, written);
     assertThat(written.toString()).as("%s", path).isEqualTo(golden.toString());
-  }
-
-  private static void retainFieldsOf(JsonNode golden, JsonNode written) {
-    if (written instanceof ObjectNode object) {
-      object.retain(golden.propertyStream().map(Map.Entry::getKey).toList());
-      object.forEachEntry((name, field) -> retainFieldsOf(golden.path(name), field));
-    } else {
-      for (int i = 0; i < written.size(); i++) retainFieldsOf(golden.path(i), written.get(i));
-    }
   }
 }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The reports of members of all versions lead to the overviews in {@code golden/overview}. */
+/** The reports of members lead to the overviews in {@code golden/overview}. */
 class GoldenOverviewTest {
 
   private static final long NOW = 1_800_000_000_000L;
@@ -41,32 +41,15 @@ class GoldenOverviewTest {
     expect(
         "healthy",
         SETTLED,
-        today("ann", "healthy"),
-        today("bob", "healthy"),
-        today("cat", "healthy"));
-  }
-
-  @Test
-  void absentFieldsOfReleasedMembersAreNoFindings() {
-    MemberReply withoutRoute = reply("cat", "", true, Optional.of(MemberReport.NONE));
-    expect("released", SETTLED, today("ann", "healthy"), released("bob", "55467287"), withoutRoute);
-  }
-
-  @Test
-  void releasedMemberHasFindingsOfItsFields() {
-    MemberReply unreachable = reply("cat", "", false, Optional.empty());
-    expect(
-        "released-faults",
-        SETTLED,
-        today("ann", "healthy"),
-        released("bob", "55467287-faults"),
-        unreachable);
+        member("ann", "healthy"),
+        member("bob", "healthy"),
+        member("cat", "healthy"));
   }
 
   @Test
   void eachFaultOfMemberIsProblem() {
     MemberReply silent = reply("cat", "0.2.0", true, Optional.empty());
-    expect("faults", SETTLED, today("ann", "faults"), today("bob", "starting"), silent);
+    expect("faults", SETTLED, member("ann", "faults"), member("bob", "starting"), silent);
   }
 
   @Test
@@ -77,10 +60,10 @@ class GoldenOverviewTest {
     expect(
         "working",
         Optional.of(moving),
-        today("ann", "sending"),
-        today("bob", "healthy"),
+        member("ann", "sending"),
+        member("bob", "healthy"),
         late,
-        today("dan", "receiving"));
+        member("dan", "receiving"));
   }
 
   @Test
@@ -88,14 +71,14 @@ class GoldenOverviewTest {
     expect(
         "building",
         SETTLED,
-        today("ann", "healthy"),
-        today("bob", "building"),
-        today("cat", "healthy"));
+        member("ann", "healthy"),
+        member("bob", "building"),
+        member("cat", "healthy"));
   }
 
   @Test
   void ringOfStartingNodeIsNull() {
-    expect("starting", Optional.empty(), today("ann", "starting"));
+    expect("starting", Optional.empty(), member("ann", "starting"));
   }
 
   @ParameterizedTest
@@ -110,12 +93,8 @@ class GoldenOverviewTest {
     return Stream.of(ids).map(NodeId::new).map(Member::of).toList();
   }
 
-  private static MemberReply today(String id, String report) {
+  private static MemberReply member(String id, String report) {
     return reply(id, "0.2.0", true, Optional.of(report(report)));
-  }
-
-  private static MemberReply released(String id, String report) {
-    return reply(id, "0.1.0", true, Optional.of(report(report)));
   }
 
   private static MemberReport report(String name) {
