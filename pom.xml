@@ -126,7 +126,8 @@
         <version>${logback.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.fusesource.leveldbjni</groupId>
+        <!-- The release of FuseSource, with a library for Linux on arm64 added. -->
+        <groupId>org.openlabtesting.leveldbjni</groupId>
         <artifactId>leveldbjni-all</artifactId>
         <version>${leveldbjni.version}</version>
       </dependency>

@@ -123,6 +123,14 @@ final class LauncherTest {
     assertThat(type("'" + released + "/check' " + http(0))).matches(LauncherTest::isDone);
   }
 
+  /** The records of this engine need no native library, but the journal does. */
+  @Test
+  void refusesStartOnProcessorWithoutNativeLibrary() throws Exception {
+    Outcome start = type(START + " -Dos.arch=sparc -Dgramme.storage.engine=leveldb-java");
+    assertThat(start.exitCode()).isEqualTo(1);
+    assertThat(start.text()).contains("needs the native library of LevelDB");
+  }
+
   @Test
   void explainsWhyNoNodeStarts() throws Exception {
     assertThat(type(START)).matches(LauncherTest::isDone);

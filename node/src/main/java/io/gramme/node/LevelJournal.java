@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.journal.leveldb.LeveldbJournal;
+import org.iq80.leveldb.CompressionType;
 import org.iq80.leveldb.DBIterator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,10 +46,11 @@ public final class LevelJournal extends LeveldbJournal {
 
   public LevelJournal(Config config) {
     super(config);
+    // After a downgrade, the Java port may open the journal. It cannot read compressed tables.
+    leveldbOptions().compressionType(CompressionType.NONE);
     Path folder = Path.of(config.getString("dir"));
     guard = new JournalGuard(JournalRoom.of(folder));
-    var kind = config.getBoolean("native") ? EngineKind.LEVELDB_JNI : EngineKind.LEVELDB_JAVA;
-    reopening = new Reopening(folder, kind, lock.writeLock());
+    reopening = new Reopening(folder, EngineKind.LEVELDB_JNI, lock.writeLock());
   }
 
   @Override

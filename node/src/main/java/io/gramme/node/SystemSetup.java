@@ -60,8 +60,6 @@ final class SystemSetup {
         "pekko.cluster.roles",
         new NodeStart(directory.nodeId(), directory.startCount()).ownRoles());
     own.put("pekko.persistence.journal.leveldb.dir", root.resolve("journal").toString());
-    own.put(
-        "pekko.persistence.journal.leveldb.native", directory.engineKind().usesNativeJournal(root));
     own.put("pekko.persistence.snapshot-store.local.dir", root.resolve("snapshots").toString());
     return ConfigFactory.parseMap(own).withFallback(config);
   }

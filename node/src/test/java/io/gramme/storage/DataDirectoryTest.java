@@ -420,10 +420,11 @@ class DataDirectoryTest {
     assertThat(
             EngineChoice.AUTO.resolve(data, Optional.empty(), kind -> kind != EngineKind.ROCKSDB))
         .isEqualTo(EngineKind.LEVELDB_JNI);
-    assertThat(
-            EngineChoice.AUTO.resolve(
-                data, Optional.empty(), kind -> kind == EngineKind.LEVELDB_JAVA))
-        .isEqualTo(EngineKind.LEVELDB_JAVA);
+    assertThatThrownBy(
+            () ->
+                EngineChoice.AUTO.resolve(
+                    data, Optional.empty(), kind -> kind == EngineKind.LEVELDB_JAVA))
+        .hasMessageContaining("move the directory to a machine where it loads");
     assertThatThrownBy(
             () ->
                 EngineChoice.AUTO.resolve(data, Optional.of(EngineKind.LEVELDB_JNI), kind -> false))

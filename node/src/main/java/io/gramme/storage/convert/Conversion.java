@@ -138,13 +138,12 @@ public record Conversion(Path root, StorageSettings settings, LongSupplier freeB
   private static void replace(
       SourceDirectory source, DatabaseCopy copy, Consumer<Progress> listener) throws IOException {
     copy.folders().deleteOld();
-    if (copy.part() == Part.JOURNAL) source.deleteJournalLengths();
     List<ReplacedFolder.Move> moves = copy.folders().moves();
     listener.accept(new Progress(copy.part(), Phase.REPLACING, 0, moves.size()));
     for (int i = 0; i < moves.size(); i++) {
       moves.get(i).make();
       listener.accept(new Progress(copy.part(), Phase.REPLACING, i + 1, moves.size()));
     }
-    if (copy.part() != Part.JOURNAL) source.skipSweep(copy.part());
+    source.skipSweep(copy.part());
   }
 }

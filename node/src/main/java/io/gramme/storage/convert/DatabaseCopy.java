@@ -26,18 +26,16 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The copy of one LevelDB database into a new one of another engine.
+ * The copy of one LevelDB database into a new one of RocksDB.
  *
  * <p>LevelDB rewrites files when it opens them, and a kill at that moment would contradict the
  * clean mark. So it opens links to the tables and copies of the rest, and the old folder stays
  * unchanged.
  *
  * @param from the engine of the old database
- * @param to the engine of the new one
  * @param wasClosed whether the old database was closed and synced
  */
-record DatabaseCopy(
-    Part part, ReplacedFolder folders, EngineKind from, EngineKind to, boolean wasClosed) {
+record DatabaseCopy(Part part, ReplacedFolder folders, EngineKind from, boolean wasClosed) {
 
   private static final String MUTABLE =
       "CURRENT|" + FolderInspection.MANIFESTS + "|" + FolderInspection.LOGS;
@@ -64,7 +62,7 @@ record DatabaseCopy(
     long estimate = tableBytes + bytesOf(FolderInspection.LOGS);
     listener.accept(new Progress(part, Phase.COPYING, 0, estimate));
     OwnerOnly.createDirectory(folders.target());
-    if (part != Part.JOURNAL) new EngineMarker(folders.target()).write(to);
+    new EngineMarker(folders.target()).write(EngineKind.ROCKSDB);
     Entries.Count count;
     try (Engine source = from.open(folders.source(), settings)) {
       count =
@@ -116,15 +114,15 @@ record DatabaseCopy(
   private Entries.Count copy(
       Entries entries, long estimate, StorageSettings settings, Consumer<Progress> listener) {
     Entries.Count count;
-    try (Engine target = to.open(folders.target(), settings)) {
+    try (Engine target = EngineKind.ROCKSDB.open(folders.target(), settings)) {
       count =
           entries.copyTo(
               target, done -> listener.accept(new Progress(part, Phase.COPYING, done, estimate)));
       // A damaged table of RocksDB's level 0 would cost the whole database.
-      if (to == EngineKind.ROCKSDB) target.compact(new byte[0], Entries.END, () -> true);
+      target.compact(new byte[0], Entries.END, () -> true);
     }
     listener.accept(new Progress(part, Phase.COMPARING, 0, count.bytes()));
-    try (Engine target = to.open(folders.target(), settings)) {
+    try (Engine target = EngineKind.ROCKSDB.open(folders.target(), settings)) {
       entries.compareWith(
           target,
           done -> listener.accept(new Progress(part, Phase.COMPARING, done, count.bytes())));

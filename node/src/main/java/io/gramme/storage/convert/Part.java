@@ -1,15 +1,9 @@
 package io.gramme.storage.convert;
 
-import io.gramme.storage.journal.JournalCopy;
 import java.nio.file.Path;
 
-/**
- * The databases of a data directory, in the order in which a conversion replaces them. The engine
- * of the records selects the library of the journal, so the records come last.
- */
+/** The databases that a conversion replaces, in their order. The journal stays LevelDB. */
 public enum Part {
-  /** It stays LevelDB. */
-  JOURNAL(JournalCopy.JOURNAL),
   HINTS("hints/db"),
   RECORDS("db");
 

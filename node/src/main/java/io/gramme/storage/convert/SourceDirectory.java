@@ -1,6 +1,5 @@
 package io.gramme.storage.convert;
 
-import io.gramme.storage.ClosedFiles;
 import io.gramme.storage.DirectoryMarks;
 import io.gramme.storage.Identity;
 import io.gramme.storage.Loss;
@@ -11,7 +10,6 @@ import io.gramme.storage.engine.EngineKind;
 import io.gramme.storage.engine.EngineMarker;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.DurableFile;
-import io.gramme.storage.files.DurableFolder;
 import io.gramme.storage.records.Sweep;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,13 +37,12 @@ record SourceDirectory(Path root) {
   List<DatabaseCopy> copies(EngineChoice configured) throws IOException {
     requireOpenChoice(configured);
     List<DatabaseCopy> copies = new ArrayList<>();
-    journalCopy(kindOf(Part.RECORDS)).ifPresent(copies::add);
     // The first start creates the hints after the records.
     if (identityFile(Part.HINTS).exists()) rocksCopy(Part.HINTS).ifPresent(copies::add);
     rocksCopy(Part.RECORDS).ifPresent(copies::add);
     for (DatabaseCopy copy : copies) {
       requireLibrary(copy.from());
-      requireLibrary(copy.to());
+      requireLibrary(EngineKind.ROCKSDB);
       requireMovable(copy.folders().folder());
     }
     return copies;
@@ -77,8 +74,7 @@ record SourceDirectory(Path root) {
     if (identity.suspect()) throw needsStart(part.folderIn(root) + " has damage");
     if (Files.exists(root.resolve("outdated"))) throw needsStart(root + " has outdated data");
     if (part == Part.RECORDS && !identity.clean()) requireWholeLogs(part.folderIn(root));
-    return Optional.of(
-        new DatabaseCopy(part, folders(part), kind, EngineKind.ROCKSDB, identity.clean()));
+    return Optional.of(new DatabaseCopy(part, folders(part), kind, identity.clean()));
   }
 
   /** A copy would hide these losses from the start, which ends votes and rebuilds hash trees. */
@@ -86,28 +82,6 @@ record SourceDirectory(Path root) {
     var logs = new CrashedLogs(database);
     if (logs.mayHaveGap() || logs.mayLackSyncedWrite())
       throw needsStart(database + " was not closed, and its logs may lack writes");
-  }
-
-  /**
-   * A RocksDB node opens its journal with the native LevelDB where that loads, and this library
-   * cannot read the tables of the Java one. Both read a journal that the native one has copied.
-   */
-  private Optional<DatabaseCopy> journalCopy(EngineKind records) throws IOException {
-    boolean needsCopy =
-        records == EngineKind.LEVELDB_JAVA
-            && Files.isDirectory(Part.JOURNAL.folderIn(root))
-            && EngineKind.ROCKSDB.usesNativeJournal(root);
-    if (!needsCopy) return Optional.empty();
-    Identity identity = Identity.readFrom(identityFile(Part.JOURNAL));
-    Optional<ClosedFiles> closed = ClosedFiles.readFrom(journalLengths(), identity.startCount());
-    Optional<String> change = closed.isEmpty() ? Optional.empty() : closed.get().difference(root);
-    if (change.isPresent()) throw needsStart("The journal is damaged: " + change.get());
-    if (!Files.exists(Part.JOURNAL.folderIn(root).resolve("CURRENT")))
-      throw needsStart("The journal is incomplete");
-    boolean wasClosed = closed.isPresent() || identity.clean();
-    return Optional.of(
-        new DatabaseCopy(
-            Part.JOURNAL, folders(Part.JOURNAL), records, EngineKind.LEVELDB_JNI, wasClosed));
   }
 
   private void requireLibrary(EngineKind kind) {
@@ -128,12 +102,6 @@ record SourceDirectory(Path root) {
             + ". Move it into the data directory, and repeat the command.");
   }
 
-  /** Deletes the lengths of the old journal's files, with which a start would compare the new. */
-  void deleteJournalLengths() throws IOException {
-    Files.deleteIfExists(journalLengths().path());
-    new DurableFolder(root).sync();
-  }
-
   /** A copy contains no deleted entries, so the next start need not compact it. */
   void skipSweep(Part part) throws IOException {
     Sweep.skip(part.folderIn(root).getParent(), Identity.readFrom(identityFile(part)).startCount());
@@ -141,17 +109,15 @@ record SourceDirectory(Path root) {
 
   /**
    * Makes the next start check all files of a database and repair it, as after a read that found
-   * damage. Every start checks the journal.
+   * damage.
    *
    * @return the refusal for the operator
    */
   DirectoryRefusedException onDamage(Part part, StoreDamagedException damage) throws IOException {
-    if (part != Part.JOURNAL) {
-      Identity identity = Identity.readFrom(identityFile(part));
-      DirectoryMarks.ofStopped(
-              part.folderIn(root).getParent(), identity, new SecureRandom()::nextLong)
-          .apply(Loss.DAMAGE_IN_CONVERSION, damage.getMessage());
-    }
+    Identity identity = Identity.readFrom(identityFile(part));
+    DirectoryMarks.ofStopped(
+            part.folderIn(root).getParent(), identity, new SecureRandom()::nextLong)
+        .apply(Loss.DAMAGE_IN_CONVERSION, damage.getMessage());
     return needsStart(part.folderIn(root) + " is damaged: " + damage.getMessage());
   }
 
@@ -168,9 +134,5 @@ record SourceDirectory(Path root) {
 
   private DurableFile identityFile(Part part) {
     return new DurableFile(part.folderIn(root).resolveSibling("identity"));
-  }
-
-  private DurableFile journalLengths() {
-    return new DurableFile(root.resolve("journal-files"));
   }
 }

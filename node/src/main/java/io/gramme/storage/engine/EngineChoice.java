@@ -3,14 +3,12 @@ package io.gramme.storage.engine;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The configured engine. */
 public enum EngineChoice {
   /**
-   * The engine that created the directory. For a new directory, the first of RocksDB, the native
-   * LevelDB and the Java one that runs on this machine.
+   * The engine that created the directory. For a new directory, RocksDB if it runs on this machine,
+   * and otherwise the native LevelDB.
    */
   AUTO,
   /** See {@link EngineKind#LEVELDB_JNI}. */
@@ -21,8 +19,6 @@ public enum EngineChoice {
   ROCKSDB,
   /** See {@link EngineKind#MEMORY}. */
   MEMORY;
-
-  private static final Logger LOG = LoggerFactory.getLogger(EngineChoice.class);
 
   /**
    * Selects the engine for a directory. A directory is opened only by the engine that created it:
@@ -36,9 +32,7 @@ public enum EngineChoice {
   public EngineKind resolve(
       Path directory, Optional<EngineKind> recorded, Predicate<EngineKind> runsHere) {
     EngineKind kind =
-        this == AUTO
-            ? recorded.orElseGet(() -> best(directory, runsHere))
-            : EngineKind.valueOf(name());
+        this == AUTO ? recorded.orElseGet(() -> best(runsHere)) : EngineKind.valueOf(name());
     if (recorded.isPresent() && recorded.get() != kind)
       throw new DirectoryRefusedException(
           directory
@@ -62,19 +56,14 @@ public enum EngineChoice {
               + kind
               + ", but its library does not load on this machine; the log has the reason. Restore"
               + " its jar in lib/ if that is deleted, or "
-              + (recorded.isPresent()
+              + (recorded.isPresent() || this == AUTO
                   ? "move the directory to a machine where it loads."
                   : "set gramme.storage.engine to auto."));
     return kind;
   }
 
-  private static EngineKind best(Path directory, Predicate<EngineKind> runsHere) {
-    if (runsHere.test(EngineKind.ROCKSDB)) return EngineKind.ROCKSDB;
-    if (runsHere.test(EngineKind.LEVELDB_JNI)) return EngineKind.LEVELDB_JNI;
-    LOG.warn(
-        "{} uses the Java port of LevelDB, which is slow and no longer maintained. Neither RocksDB"
-            + " nor the native LevelDB loads on this machine",
-        directory);
-    return EngineKind.LEVELDB_JAVA;
+  /** The journal needs the native LevelDB in any case. */
+  private static EngineKind best(Predicate<EngineKind> runsHere) {
+    return runsHere.test(EngineKind.ROCKSDB) ? EngineKind.ROCKSDB : EngineKind.LEVELDB_JNI;
   }
 }

@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 
 /** The database engines. Data directories contain these names, so the names do not change. */
 public enum EngineKind {
-  /** LevelDB through JNI, for Linux, macOS and Windows on Intel processors. */
+  /** LevelDB through JNI, for Linux with glibc, also on ARM, and for macOS and Windows on Intel. */
   LEVELDB_JNI,
   /** The Java implementation of LevelDB, which runs everywhere but is slower. */
   LEVELDB_JAVA,
@@ -40,21 +40,6 @@ public enum EngineKind {
       case LEVELDB_JNI, LEVELDB_JAVA -> LevelEngine.open(this, folder, settings);
       case ROCKSDB -> RocksEngine.open(folder, settings);
       case MEMORY -> new MemoryEngine();
-    };
-  }
-
-  /**
-   * Whether the journal of a node with this engine uses the native LevelDB. The result is the same
-   * at every start on one kind of machine, because the Java LevelDB makes journals unreadable for
-   * the native one.
-   *
-   * @param directory the data directory of the node
-   */
-  public boolean usesNativeJournal(Path directory) {
-    return switch (this) {
-      case LEVELDB_JNI -> true;
-      case LEVELDB_JAVA -> false;
-      case ROCKSDB, MEMORY -> LEVELDB_JNI.runsHere(directory);
     };
   }
 

@@ -95,13 +95,22 @@ public record LevelTables(Path folder) implements Tables {
     }
   }
 
+  /** Whether the Java LevelDB has compacted a table. The native one cannot read such a table. */
+  public boolean hasCompactionOfJava() throws IOException {
+    return live().stream().anyMatch(this::hasLengthOfJava);
+  }
+
+  private boolean hasLengthOfJava(Table table) {
+    return table.fileIn(folder).toFile().length() == table.bytes() - JAVA_SURPLUS_BYTES;
+  }
+
   /** The damage, if the file of a table is missing or has another length. */
   Optional<String> wrongLength(Table table) throws IOException {
     Optional<String> damage = table.wrongLength(folder);
     Path file = table.fileIn(folder);
     boolean isOfJava =
         damage.isPresent()
-            && file.toFile().length() == table.bytes() - JAVA_SURPLUS_BYTES
+            && hasLengthOfJava(table)
             && TableInspection.damageOfIndex(file).isEmpty();
     return isOfJava ? Optional.empty() : damage;
   }

@@ -40,10 +40,19 @@ final class NativeLibraries {
     else
       load(
           directory,
-          NativeDB.LIBRARY.getPlatformSpecifcResourcePath(),
+          levelDbResource(System.getProperty("os.arch")),
           NativeDB.LIBRARY.getLibraryFileName(),
           NativeLibraries::loadLevelDbFile);
     hasLevelDb = true;
+  }
+
+  /** The library for Intel lies in the folder of the system, and others in a folder below it. */
+  static String levelDbResource(String processor) {
+    String ofIntel = NativeDB.LIBRARY.getPlatformSpecifcResourcePath();
+    String name = NativeDB.LIBRARY.getLibraryFileName();
+    return processor.matches("amd64|x86(_64)?|i386")
+        ? ofIntel
+        : ofIntel.replace(name, processor + "/" + name);
   }
 
   /**

@@ -3,11 +3,14 @@ package io.gramme.storage.journal;
 import io.gramme.storage.ClosedFiles;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.Database;
+import io.gramme.storage.OldDatabase;
 import io.gramme.storage.engine.DamagedFolder;
+import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EngineKind;
 import io.gramme.storage.engine.FolderInspection;
 import io.gramme.storage.engine.LevelSalvage;
+import io.gramme.storage.engine.LevelTables;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.DurableFolder;
@@ -32,6 +35,9 @@ import org.slf4j.LoggerFactory;
  * <p>A damaged journal is set aside. A new one receives every undamaged entry of the old journal
  * and of its last copy. Events can be merged in any order, so a gap costs only the events in it.
  *
+ * <p>The native LevelDB opens the journal on every machine and beside every engine. Releases up to
+ * 0.6.0 can have written it with the Java port. Such a journal is rewritten once.
+ *
  * @param root the path of the data directory
  * @param directory the open data directory
  */
@@ -40,6 +46,7 @@ public record ControlJournal(Path root, DataDirectory directory) {
   private static final Logger LOG = LoggerFactory.getLogger(ControlJournal.class);
   static final StorageSettings SETTINGS =
       StorageSettings.DEFAULTS.with(new StorageSettings.Memory(1 << 20, 4 << 20));
+  private static final EngineKind LIBRARY = EngineKind.LEVELDB_JNI;
   private static final String COPY = "journal-copy";
   static final String FILES = "CURRENT|" + FolderInspection.MANIFESTS + "|\\d+\\.(?:log|sst|ldb)";
 
@@ -50,8 +57,10 @@ public record ControlJournal(Path root, DataDirectory directory) {
    *     new directory. Then the {@link PartialMark} is set
    * @throws StorageFailedException if the files cannot be read or replaced, or the disk has no room
    *     to open them
+   * @throws DirectoryRefusedException if the native LevelDB does not load on this machine
    */
   public boolean isWhole() {
+    requireLibrary();
     try {
       Path snapshots = root.resolve(JournalCopy.SNAPSHOTS);
       List<String> damages = new ArrayList<>();
@@ -67,11 +76,36 @@ public record ControlJournal(Path root, DataDirectory directory) {
             "Created a new journal from the undamaged entries and the copy of the last stop. Later"
                 + " changes of the ring and of bucket properties may be missing. Other nodes send"
                 + " them again; a single node has lost them");
+      rewriteIfOfJavaPort();
       JournalRoom.of(journal()).requireOpening();
       return damages.isEmpty() && !isNew();
     } catch (IOException e) {
       throw new StorageFailedException("checking the journal in " + root + ": " + e, e);
     }
+  }
+
+  private void requireLibrary() {
+    if (LIBRARY.runsHere(root)) return;
+    throw new DirectoryRefusedException(
+        "The journal in "
+            + root
+            + " needs the native library of LevelDB, which does not load on this machine; the log"
+            + " has the reason. The data is intact. Restore the jar leveldbjni-all in lib/ if it has"
+            + " changed, or use Linux with glibc and libstdc++ on x86-64 or arm64.");
+  }
+
+  /** The journal is checked, so its copy is complete. A crash leaves the old one or the new one. */
+  private void rewriteIfOfJavaPort() throws IOException {
+    DurableFolder old = new DurableFolder(new OldDatabase(journal()).path());
+    old.delete();
+    if (!new LevelTables(journal()).hasCompactionOfJava()) return;
+    DamagedFolder journal = new DamagedFolder(journal());
+    JournalRoom.of(journal()).prepareOpening();
+    fill(journal.successor(), List.of(journal()));
+    Files.deleteIfExists(closedFiles().path());
+    journal.setAside(old.path());
+    old.delete();
+    LOG.info("Rewrote {}, which the Java port of LevelDB had written", journal());
   }
 
   /** Whether no start has created the journal. A refused or killed first start ends before that. */
@@ -107,12 +141,14 @@ public record ControlJournal(Path root, DataDirectory directory) {
   private void makeSuccessor(DamagedFolder journal) throws IOException {
     JournalRoom.of(journal()).prepareOpening();
     onDamage();
-    Path successor = journal.successor();
+    fill(journal.successor(), List.of(copy(), journal.folder()));
+  }
+
+  private static void fill(Path successor, List<Path> sources) throws IOException {
     new DurableFolder(successor).delete();
     OwnerOnly.createDirectory(successor);
-    try (Engine engine = kind().open(successor, SETTINGS)) {
-      for (Path source : List.of(copy(), journal.folder()))
-        if (Files.isDirectory(source)) LevelSalvage.copy(source, engine);
+    try (Engine engine = LIBRARY.open(successor, SETTINGS)) {
+      for (Path source : sources) if (Files.isDirectory(source)) LevelSalvage.copy(source, engine);
       JournalIndex.repair(engine);
     }
     new DurableFolder(successor).syncAll();
@@ -126,7 +162,7 @@ public record ControlJournal(Path root, DataDirectory directory) {
     }
     boolean wasClosed = closed.isPresent() || directory.past() == Database.Past.CLEAN;
     Optional<String> damage =
-        new FolderInspection(journal, kind(), true, wasClosed)
+        new FolderInspection(journal, LIBRARY, true, wasClosed)
             .damage()
             .map(FolderInspection.Damage::what);
     if (damage.isEmpty() && closed.isEmpty()) replaceCopy();
@@ -197,11 +233,5 @@ public record ControlJournal(Path root, DataDirectory directory) {
 
   private DurableFile closedFiles() {
     return new DurableFile(root.resolve("journal-files"));
-  }
-
-  private EngineKind kind() {
-    return directory.engineKind().usesNativeJournal(root)
-        ? EngineKind.LEVELDB_JNI
-        : EngineKind.LEVELDB_JAVA;
   }
 }

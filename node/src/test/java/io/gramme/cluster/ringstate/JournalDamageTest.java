@@ -178,9 +178,7 @@ class JournalDamageTest {
               "journal",
               ConfigFactory.parseString(
                       "pekko { loglevel = ERROR, actor.provider = local, persistence {"
-                          + " journal.leveldb { native = "
-                          + directory.engineKind().usesNativeJournal(data)
-                          + ", dir = \""
+                          + " journal.leveldb { dir = \""
                           + data.resolve("journal")
                           + "\" }, snapshot-store.local.dir = \""
                           + data.resolve("snapshots")

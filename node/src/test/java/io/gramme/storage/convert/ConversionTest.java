@@ -118,7 +118,6 @@ class ConversionTest {
     assertThat(killed.convert()).isNotEmpty();
   }
 
-  /** The Java engine has the most steps, because its journal is replaced too. */
   @Test
   void losesNothingWhenKilledAtAnyStep() {
     fill(EngineChoice.LEVELDB_JAVA);
@@ -209,27 +208,6 @@ class ConversionTest {
           assertThat(started.records().damageSetAside()).isTrue();
         });
     assertThat(node.convert()).isNotEmpty();
-  }
-
-  /** The native library cannot read a table from a compaction of the Java one. */
-  @Test
-  void keepsCompactedJournalOfJavaEngineReadable() {
-    node.run(
-        EngineChoice.LEVELDB_JAVA,
-        started -> {
-          started.write(0, 20);
-          for (int i = 0; i < 5_000; i++) started.writeEvent(i % 20);
-          for (int i = 0; i < 5_000; i++) started.writeEvent(i % 2 == 0 ? 0 : 20);
-        });
-    node.convert();
-    assertConverted(node, 20);
-  }
-
-  @Test
-  void refusesShortenedJournalOfJavaEngine() {
-    fill(EngineChoice.LEVELDB_JAVA);
-    Scratch.cut(Scratch.newest(root.resolve("journal"), FolderInspection.LOGS), 0);
-    assertRefused(Conversion.of(root, SETTINGS), "The journal is damaged");
   }
 
   @Test

@@ -45,7 +45,7 @@ record StoppedNode(Path root) {
       }
     }
 
-    void writeEvent(int number) {
+    private void writeEvent(int number) {
       journal.write(List.of(new EntryChange.Put(eventKey(number), event(number))), false);
     }
 
@@ -77,9 +77,7 @@ record StoppedNode(Path root) {
         DataDirectory hints = open(root.resolve("hints"), engine)) {
       ControlJournal control = new ControlJournal(root, records);
       assertThat(control.isWhole()).as("whole journal").isEqualTo(records.previousStart() > 0);
-      boolean isNative = records.engineKind().usesNativeJournal(root);
-      EngineKind library = isNative ? EngineKind.LEVELDB_JNI : EngineKind.LEVELDB_JAVA;
-      try (Engine journal = library.open(Part.JOURNAL.folderIn(root), SETTINGS)) {
+      try (Engine journal = EngineKind.LEVELDB_JNI.open(root.resolve("journal"), SETTINGS)) {
         new ConversionRemains(root, records, hints).onStarted();
         work.accept(new Started(records, hints, journal));
       }
