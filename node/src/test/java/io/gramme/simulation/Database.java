@@ -63,8 +63,9 @@ final class Database {
     return loss.voids(guarantee) && !isOmitted;
   }
 
+  /** An engine writes what it finds in its log to a synced table. */
   void open() {
-    disk.open();
+    disk.sync();
     isSuspect = false;
   }
 

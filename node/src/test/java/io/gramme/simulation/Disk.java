@@ -30,7 +30,7 @@ final class Disk implements Engine {
   private final List<Batch> unsynced = new ArrayList<>();
   private final Set<byte[]> garbage = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  /** The batch whose sync has failed. Only the log has it, and the engine takes no other. */
+  /** The batch whose sync has failed. Until {@link #recover}, only the log has it. */
   private Optional<List<EntryChange>> doubtful = Optional.empty();
 
   private boolean skipsNextSync;
@@ -53,8 +53,8 @@ final class Disk implements Engine {
   public void write(List<EntryChange> changes, boolean sync) {
     boolean skipsSync = skipsNextSync && changes.isEmpty();
     skipsNextSync = false;
-    if (sync && machine.hardware.failsNextSync && doubtful.isEmpty()) failSync(changes);
-    if (doubtful.isPresent() || world.random.chance(machine.hardware.failuresPerMille))
+    if (sync && machine.hardware.failsNextSync) failSync(changes);
+    if (hasFailedSync() || world.random.chance(machine.hardware.failuresPerMille))
       throw new StorageFailedException("the disk fails");
     append(changes);
     if (skipsSync) return;
@@ -68,20 +68,25 @@ final class Disk implements Engine {
     for (StoredCopy copy : batch.copies()) world.observers.onStored(machine, copy, Durability.OS);
   }
 
-  /** The node restarts by itself, and its process has no clean stop. */
   private void failSync(List<EntryChange> changes) {
     machine.hardware.failsNextSync = false;
     doubtful = Optional.of(changes);
     world.count(Event.FAILED_SYNCS, machine.id);
     world.disturbances.add();
-    machine
-        .process()
-        .ifPresent(it -> it.after(world.random.below(300), () -> machine.crash(false, 100)));
   }
 
-  /** A start reads the log, and writes its content to a synced table. */
-  void open() {
-    doubtful.filter(batch -> world.random.chance(500)).ifPresent(this::append);
+  boolean hasFailedSync() {
+    return doubtful.isPresent();
+  }
+
+  /**
+   * Reads the log again, and writes its content to a synced table. The log has the failed batch, or
+   * the kernel has dropped its end.
+   */
+  @Override
+  public void recover() {
+    if (world.random.chance(500)) doubtful.ifPresent(this::append);
+    else if (hasFailedSync()) world.count(Event.LOST_BATCHES, losePower());
     doubtful = Optional.empty();
     sync();
   }
@@ -153,7 +158,6 @@ final class Disk implements Engine {
   /** Returns the number of lost batches. */
   int losePower() {
     RandomSource random = world.random;
-    doubtful = Optional.empty();
     int lost = random.chance(700) ? unsynced.size() : random.between(0, unsynced.size());
     for (int i = 0; i < lost; i++) unsynced.remove(unsynced.size() - 1).undo().forEach(this::apply);
     return lost;
@@ -199,7 +203,6 @@ final class Disk implements Engine {
 
   /** Loses entries, as if their tables were set aside. */
   void lose(Predicate<byte[]> isLost) {
-    doubtful = Optional.empty();
     sync();
     for (byte[] key : List.copyOf(entries.keySet()))
       if (isLost.test(key)) apply(new EntryChange.Delete(key));

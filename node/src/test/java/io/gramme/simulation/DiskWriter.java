@@ -5,6 +5,7 @@ import io.gramme.storage.commit.GroupCommit;
 import io.gramme.storage.commit.SpaceGuard;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.files.StorageFailedException;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -27,7 +28,7 @@ final class DiskWriter {
   private final Database database;
   private boolean isScheduled;
   private boolean isCommitting;
-  private boolean hasFailed;
+  private Optional<Loss> failure = Optional.empty();
   private boolean hasSubmitted;
 
   /**
@@ -84,8 +85,8 @@ final class DiskWriter {
     isCommitting = true;
     writer.commitNext();
     isCommitting = false;
-    if (hasFailed) world.observers.afterLoss(machine, Loss.FAILED_WRITE);
-    hasFailed = false;
+    failure.ifPresent(loss -> world.observers.afterLoss(machine, loss));
+    failure = Optional.empty();
   }
 
   /** Reads have seen a queued batch. No read has seen one that its caller writes. */
@@ -96,10 +97,15 @@ final class DiskWriter {
             throw new AssertionError(cause);
           });
     world.count(Event.FAILED_WRITES, machine.id);
-    database.apply(Loss.FAILED_WRITE);
-    hasFailed = isCommitting;
-    if (isCommitting) world.observers.beforeLoss(machine, Loss.FAILED_WRITE);
-    else world.timeline.after(0, () -> machine.losing(Loss.FAILED_WRITE, () -> {}));
+    Loss loss = database.disk.hasFailedSync() ? Loss.IO_ERROR : Loss.FAILED_WRITE;
+    database.apply(loss);
+    if (isCommitting) {
+      failure = Optional.of(loss);
+      world.observers.beforeLoss(machine, loss);
+    } else {
+      world.timeline.after(0, () -> machine.losing(loss, () -> {}));
+    }
+    if (loss == Loss.IO_ERROR) database.disk.recover();
   }
 
   private long nanos() {

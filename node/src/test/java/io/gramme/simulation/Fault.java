@@ -29,7 +29,7 @@ public enum Fault {
   OLD_DISK,
   FULL_DISK,
   FAILING_DISK,
-  /** One sync fails. The log has its batch, which the next start may find. */
+  /** One sync fails. The reopened engine has its batch, or lacks earlier ones without a sync. */
   FAILING_SYNC,
   SLOW_DISK,
   /** A clock gets another error, within the limit of the scenario. */

@@ -19,6 +19,8 @@ public final class Nemesis {
 
   private static final int VERSIONS_WITHOUT_INDEXES_PER_MILLE = 400;
 
+  private static final int EARLY_CRASHES_PER_MILLE = 20;
+
   private final World world;
   private final Scenario scenario;
   private final RandomSource random;
@@ -88,6 +90,24 @@ public final class Nemesis {
     if (!isActive || faults.isEmpty()) return;
     Fault fault = random.any(faults);
     for (Machine each : new Coincidence(world).victims(fault, machine)) inject(fault, each);
+  }
+
+  /** Sometimes a coordinator crashes after it has sent a version, and before it has synced it. */
+  void onVersionQueued(Machine coordinator) {
+    boolean losesPower = faults.contains(Fault.LOSE_POWER);
+    if (!isActive || !(losesPower || faults.contains(Fault.KILL))) return;
+    if (!random.chance(EARLY_CRASHES_PER_MILLE)) return;
+    coordinator
+        .process()
+        .ifPresent(
+            it ->
+                it.after(
+                    random.between(1, scenario.maxSyncMillis),
+                    () -> {
+                      if (!isActive || !it.isWriting()) return;
+                      world.count(Event.CRASHES_BEFORE_OWN_SYNC, coordinator.id);
+                      coordinator.crash(losesPower, random.below(500));
+                    }));
   }
 
   private void inject(Fault fault, Machine machine) {

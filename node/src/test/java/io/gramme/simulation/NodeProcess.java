@@ -13,6 +13,7 @@ import io.gramme.replica.hints.HintBuffers;
 import io.gramme.replica.vnode.ThisNode;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol;
 import io.gramme.replica.vnode.protocol.TransferProtocol;
+import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import java.time.Duration;
@@ -245,6 +246,8 @@ public final class NodeProcess {
     return new ReplyTo<Reply>(
         genuine -> {
           count(genuine);
+          if (genuine instanceof VnodeProtocol.VersionQueued)
+            world.nemesis.onVersionQueued(machine);
           Reply reply = world.observers.onResponse(this, genuine);
           carry(reply.from(), () -> receiver.accept(reply));
         });

@@ -10,6 +10,8 @@ public enum PlantedFault {
   NONE,
   /** A replica acknowledges a write before it is stored. */
   ACKNOWLEDGE_BEFORE_STORING,
+  /** A coordinator counts its own replica before its sync. */
+  QUEUED_VERSION_COUNTS,
   /** A replica returns a record that still waits for its sync. */
   READ_SHOWS_UNSYNCED_WRITE,
   /** A node uses its old counter although its disk has lost writes. */

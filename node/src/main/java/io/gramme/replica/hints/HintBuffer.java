@@ -1,6 +1,7 @@
 package io.gramme.replica.hints;
 
 import io.gramme.cluster.liveness.Peers;
+import io.gramme.core.model.Durability;
 import io.gramme.core.model.NodeId;
 import io.gramme.documents.HintStatus;
 import io.gramme.platform.admission.Admission;
@@ -17,6 +18,7 @@ import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Stored;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.VersionCreated;
 import io.gramme.storage.records.DamagedHint;
+import io.gramme.storage.records.HintStore;
 import java.util.OptionalLong;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -215,11 +217,21 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
                     : decision;
               },
               stored -> new VersionCreated(create.request(), node.id(), stored.record().siblings()))
-          .ifPresent(hint -> delivery.onHintStored(hint.sinceMillis()));
+          .ifPresent(hint -> onQueued(create, hint));
     } finally {
       budget.removeHint(position.partition());
     }
     return this;
+  }
+
+  private void onQueued(CreateHintedVersion create, HintStore.Hint hint) {
+    delivery.onHintStored(hint.sinceMillis());
+    if (create.durability() == Durability.SYNC)
+      create
+          .replyTo()
+          .tell(
+              new VnodeProtocol.VersionQueued(
+                  create.request(), node.id(), hint.record().siblings()));
   }
 
   private Behavior<Command> onWriteEnded(WriteEnded message) {

@@ -92,7 +92,7 @@ final class TargetHints {
    *
    * @param decide decides about the stored hint
    * @param reply the response after the hint is stored
-   * @return the new hint; empty if the request was rejected
+   * @return the new hint, which the writer has accepted; empty if the request was rejected
    */
   Optional<Hint> change(
       HintPosition position,
@@ -128,8 +128,8 @@ final class TargetHints {
     if (!usage.begin(position, bytes(position, found), HintRules.bytesOf(position.key(), after)))
       return refused(requester, Reason.HINTS_FULL);
     stored.change().count(node.stats());
-    put(position, after, durability, new StoreListener(position, requester, reply.apply(after)));
-    return Optional.of(after);
+    var listener = new StoreListener(position, requester, reply.apply(after));
+    return put(position, after, durability, listener) ? Optional.of(after) : Optional.empty();
   }
 
   /** The stored hint; empty if there is none or it is unreadable. */
@@ -189,9 +189,9 @@ final class TargetHints {
     }
   }
 
-  private void put(
+  private boolean put(
       HintPosition position, Hint hint, Durability durability, WriteListener listener) {
-    dependencies
+    return dependencies
         .store()
         .put(target, position.partition(), position.key(), hint, durability, listener);
   }

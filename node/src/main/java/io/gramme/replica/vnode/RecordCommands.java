@@ -19,6 +19,7 @@ import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Stored;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.VersionCreated;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.VersionQueued;
 import io.gramme.storage.commit.WriteFailure;
 import io.gramme.storage.commit.WriteListener;
 import io.gramme.storage.records.Store;
@@ -173,7 +174,10 @@ final class RecordCommands {
     node.stats().count(Metric.VNODE_WRITES);
     stored.count(node.stats());
     var acknowledgement = new Acknowledgement(command, key, stored, done);
-    store.put(key, before, stored.record(), durability, acknowledgement);
+    boolean isQueued = store.put(key, before, stored.record(), durability, acknowledgement);
+    if (isQueued && durability == Durability.SYNC && command instanceof CreateVersion)
+      responder.respond(
+          command, new VersionQueued(command.request(), node.id(), stored.record().siblings()));
   }
 
   /** Responds from the thread that writes, after the result of the write is known. */

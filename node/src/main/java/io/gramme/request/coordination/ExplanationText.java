@@ -36,6 +36,8 @@ public final class ExplanationText {
   public static void replied(Trace trace, VnodeProtocol.Reply reply, WritePlan plan) {
     if (reply instanceof VnodeProtocol.Refused refused)
       trace.note("refused", refused.from(), reason(refused.why()));
+    else if (reply instanceof VnodeProtocol.VersionQueued)
+      trace.note("queued", reply.from(), "the version waits for its sync");
     else if (reply instanceof VnodeProtocol.VersionCreated created)
       trace.note("made it", created.from(), "now stores " + created(created.siblings(), plan));
     else if (reply instanceof VnodeProtocol.LaterVersionFound)

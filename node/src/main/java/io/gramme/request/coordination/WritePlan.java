@@ -153,6 +153,11 @@ public record WritePlan(
     return syncedReplicas > 0 ? Durability.SYNC : durability;
   }
 
+  /** Whether the write needs the sync of its coordinator, because no other node syncs it. */
+  public boolean needsSyncOfCoordinator() {
+    return durabilityOfCoordinator() == Durability.SYNC && durabilityOfOthers() != Durability.SYNC;
+  }
+
   /**
    * The durability with which the other primaries and their fallbacks store the version. All sync,
    * unless the sync of the coordinator is enough. Any of them can then complete the write, so it

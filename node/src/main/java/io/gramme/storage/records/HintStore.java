@@ -104,7 +104,7 @@ public final class HintStore {
   }
 
   /** Replaces a hint, like {@link GroupCommit#submit}. */
-  public void put(
+  public boolean put(
       NodeId target,
       int partition,
       Key key,
@@ -112,7 +112,7 @@ public final class HintStore {
       Durability durability,
       WriteListener listener) {
     byte[] stored = new HintKey(target, partition, key).toBytes();
-    writer.submit(List.of(HintEntry.valueOf(hint).under(stored)), durability, listener);
+    return writer.submit(List.of(HintEntry.valueOf(hint).under(stored)), durability, listener);
   }
 
   /** Deletes a hint, like {@link GroupCommit#submit}. */

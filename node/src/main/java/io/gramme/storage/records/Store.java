@@ -127,8 +127,9 @@ public final class Store {
    * as {@link GroupCommit#submit}, and the listener receives the result.
    *
    * @param before the result of {@link #get}, without another write of this key in between
+   * @return whether the writer has accepted the write
    */
-  public synchronized void put(
+  public synchronized boolean put(
       Key key,
       LocalRecord before,
       LocalRecord after,
@@ -141,10 +142,10 @@ public final class Store {
       isUndone = indexes.isUndone(key, before);
     } catch (StorageClosedException e) {
       listener.failed(WriteFailure.CLOSED);
-      return;
+      return false;
     } catch (StorageFailedException e) {
       listener.failed(WriteFailure.FAILED);
-      return;
+      return false;
     }
     RecordUpdate update = RecordUpdate.of(partition, key, before, after);
     List<EntryChange> changes = new ArrayList<>(update.changes());
@@ -163,10 +164,11 @@ public final class Store {
         RecordUpdate.isLogged(before.siblings(), after.siblings())
             ? logs.submit(key, changes, submit, listener)
             : submit.getAsBoolean();
-    if (!isAccepted) return;
+    if (!isAccepted) return false;
     if (areTreesValid) trees.flip(update.leafChanges());
     tombstones += update.tombstones();
     update.timeEntries().forEach(times::added);
+    return true;
   }
 
   /**

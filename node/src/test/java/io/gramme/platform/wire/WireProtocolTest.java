@@ -201,6 +201,7 @@ class WireProtocolTest {
   /** Replies that a vnode sends only inside its own node. */
   private static final List<WireMessage> LOCAL =
       List.of(
+          new VnodeProtocol.VersionQueued(1, ANN, TWO),
           new VersionCreated(1, ANN, TWO),
           new VnodeProtocol.LaterVersionFound(1, ANN, new HybridTime(7)),
           new TombstonesFound(1, ANN, List.of(), Blob.EMPTY, 0, Long.MAX_VALUE),

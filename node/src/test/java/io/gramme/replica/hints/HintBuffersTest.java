@@ -606,8 +606,10 @@ class HintBuffersTest {
     return counted.receiveMessage(LONG).count();
   }
 
+  /** Passes over the report that a version is queued, which can precede or follow its result. */
   private Reply reply() {
-    return replies.receiveMessage(LONG);
+    Reply reply = replies.receiveMessage(LONG);
+    return reply instanceof VnodeProtocol.VersionQueued ? reply() : reply;
   }
 
   private Merge merge() {

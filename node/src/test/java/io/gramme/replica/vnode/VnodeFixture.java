@@ -86,8 +86,14 @@ abstract class VnodeFixture {
 
   Reply answerTo(Command command) {
     vnode.run(command);
+    return nextResult();
+  }
+
+  /** Passes over the report that a version is queued, which can precede or follow its result. */
+  private Reply nextResult() {
     Awaitility.await().until(replies::hasMessages);
-    return replies.receiveMessage();
+    Reply reply = replies.receiveMessage();
+    return reply instanceof VnodeProtocol.VersionQueued ? nextResult() : reply;
   }
 
   Get get(long deadlineMillis) {

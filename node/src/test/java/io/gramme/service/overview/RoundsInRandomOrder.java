@@ -99,7 +99,7 @@ record RoundsInRandomOrder(
     if (effect instanceof WriteEffect.CreateVersion
         || effect instanceof WriteEffect.CreateHintedVersion)
       return full.contains(self) || failing.contains(self)
-          ? store(round, self)
+          ? round.onVersionRefused(failing.contains(self) ? Reason.STORE_FAILED : Reason.DISK_FULL)
           : round.onVersionCreated(MILK, reach());
     if (effect instanceof WriteEffect.Replicate sent) return store(round, sent.to());
     if (effect instanceof WriteEffect.SendHint sent) return store(round, sent.fallback());

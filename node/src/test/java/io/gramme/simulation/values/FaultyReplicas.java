@@ -215,6 +215,9 @@ final class FaultyReplicas implements Observer {
 
   @Override
   public Reply onResponse(NodeProcess asker, Reply reply) {
+    if (reply instanceof VnodeProtocol.VersionQueued queued
+        && world.has(PlantedFault.QUEUED_VERSION_COUNTS))
+      return new VnodeProtocol.VersionCreated(queued.request(), queued.from(), queued.siblings());
     if (!(reply instanceof TombstonesFound it)
         || !world.has(PlantedFault.CHECK_DELETED_SIBLINGS_SEPARATELY)) return reply;
     List<DeletedKey> each =

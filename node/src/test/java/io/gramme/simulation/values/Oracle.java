@@ -107,7 +107,11 @@ final class Oracle {
             world.members.latestRing(),
             histories.stream().map(it -> held(it, List.of(machine))).toList()));
     if (DiskFaults.takesSyncedWrites(loss)) promises.forEach(it -> it.beforeDiskLoss(machine));
-    else if (loss == Loss.POWER_LOSS) promises.forEach(it -> it.onLoss(machine));
+    else if (takesUnsyncedWrites(loss)) promises.forEach(it -> it.onLoss(machine));
+  }
+
+  private static boolean takesUnsyncedWrites(Loss loss) {
+    return loss == Loss.POWER_LOSS || loss == Loss.IO_ERROR;
   }
 
   /** Row "any write": the promise for a write ends if the fault has taken its last safe copy. */
@@ -116,7 +120,7 @@ final class Oracle {
     if (before == null) return;
     boolean isOfDisk = DiskFaults.takesSyncedWrites(loss);
     if (isOfDisk) lastDiskLossMillis.put(machine.id, world.now());
-    if (isOfDisk || loss == Loss.POWER_LOSS) cluster.onDiskLoss(machine);
+    if (isOfDisk || takesUnsyncedWrites(loss)) cluster.onDiskLoss(machine);
     for (KeyHistory history : histories) {
       Item item = history.item();
       Events taken = before.held().get(item.number()).without(held(history, List.of(machine)));

@@ -25,6 +25,7 @@ public record ValueFault(String pattern, List<Fault> faults) {
         "I2: the dot .* is used twice",
         Fault.KILL,
         Fault.LOSE_POWER);
+    add(PlantedFault.QUEUED_VERSION_COUNTS, "I1: .*", Fault.SLOW_DISK);
     add(PlantedFault.REMOVE_HINT_ON_SENDING, "I1: .*");
     add(PlantedFault.REMOVE_CHANGED_HINT, "I1: .*", Fault.DISTRUST);
     add(

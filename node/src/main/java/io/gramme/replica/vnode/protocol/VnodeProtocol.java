@@ -134,7 +134,7 @@ public interface VnodeProtocol {
   /**
    * Creates and stores a version. Only a coordinator on the same node sends it, because the
    * version's dot contains this replica's writer id. The response is {@link VersionCreated}, {@link
-   * LaterVersionFound} or {@link Refused}.
+   * LaterVersionFound} or {@link Refused}. A write with a sync also causes a {@link VersionQueued}.
    *
    * @param seen versions that the client has read
    * @param policy number of replicas and conflict resolution from now on
@@ -305,6 +305,7 @@ public interface VnodeProtocol {
   sealed interface Reply extends WireMessage
       permits KeyRead,
           DigestRead,
+          VersionQueued,
           VersionCreated,
           LaterVersionFound,
           Stored,
@@ -372,6 +373,15 @@ public interface VnodeProtocol {
       return all.digest() + all.with(deleted).digest();
     }
   }
+
+  /**
+   * The new version waits for its sync, and can already go to the other replicas. A node that loses
+   * it changes its incarnation, and so never uses its dot again. {@link VersionCreated} or {@link
+   * Refused} follows, and can overtake this message, because another thread sends it.
+   *
+   * @param siblings as in {@link VersionCreated}
+   */
+  record VersionQueued(long request, NodeId from, Siblings siblings) implements Reply {}
 
   /**
    * The new version is stored with the requested durability.

@@ -99,6 +99,7 @@ record DryRun(NodeConditions conditions) {
   }
 
   private boolean succeeds(WritePlan plan, NodeId coordinator) {
+    // The coordinator accepts writes, so no outcome depends on the time of its sync.
     Step<WriteRound, WriteEffect> step =
         WriteRound.begin(plan, coordinator, LIMITS, List.of(coordinator))
             .next()

@@ -2,6 +2,7 @@ package io.gramme.request.coordination.running;
 
 import io.gramme.cluster.liveness.Lateness;
 import io.gramme.cluster.liveness.Lateness.Work;
+import io.gramme.core.model.Durability;
 import io.gramme.core.model.NodeId;
 import io.gramme.platform.stats.Metric;
 import io.gramme.platform.stats.NodeStats;
@@ -43,9 +44,6 @@ public final class RunningRequests<A> {
    * longer than many requests need. Each takes about two kilobytes.
    */
   private static final int MAX_IDLE = 512;
-
-  /** The coordinator stores the version, and then the other replicas do. */
-  private static final int STEPS_OF_WRITE = 2;
 
   /**
    * The clocks of the node.
@@ -157,8 +155,7 @@ public final class RunningRequests<A> {
     admit(
         plan,
         candidates,
-        RequestTimeouts.ofClient(
-            write.timeout(), writeTimeout.covering(STEPS_OF_WRITE), nowMillis()),
+        RequestTimeouts.ofClient(write.timeout(), replicaTimeoutOf(plan), nowMillis()),
         write.trace(),
         write.callback(),
         write.startNanos());
@@ -187,7 +184,7 @@ public final class RunningRequests<A> {
         isFromEarlierVersion ? clocks.identities().identify(write.plan()) : write.plan(),
         CoordinatorChoice.ofForwarded(write.plan(), self),
         RequestTimeouts.ofForwarded(
-            write.deadlineMillis(), writeTimeout.covering(STEPS_OF_WRITE), nowMillis()),
+            write.deadlineMillis(), replicaTimeoutOf(write.plan()), nowMillis()),
         Trace.NONE,
         outcome -> {
           WriteOutcome readable = isFromEarlierVersion ? outcome.forEarlierVersion() : outcome;
@@ -224,6 +221,12 @@ public final class RunningRequests<A> {
   }
 
   public void onReplied(VnodeProtocol.Reply reply) {
+    // This message says nothing about the speed of a disk, so it ends no measurement.
+    if (reply instanceof VnodeProtocol.VersionQueued) {
+      Running<A> request = running.get(reply.request());
+      if (request != null) actors.tell(request.actor(), new RequestEvent.Replied(reply));
+      return;
+    }
     router.lateness().onResponse(reply.from(), reply.request());
     deliver(reply.from(), reply.request(), new RequestEvent.Replied(reply));
   }
@@ -344,6 +347,11 @@ public final class RunningRequests<A> {
         "request limit reached: "
             + requestsLimit
             + " in flight on this node. Retry, or use another node");
+  }
+
+  /** Synced replicas store a version at the same time; others do so after the coordinator. */
+  private Duration replicaTimeoutOf(WritePlan plan) {
+    return writeTimeout.covering(plan.durabilityOfCoordinator() == Durability.SYNC ? 1 : 2);
   }
 
   private RequestTimeouts timeoutsOfClient(Duration timeout) {

@@ -33,6 +33,9 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
   /** A response to a probe must not look like one to the write. */
   private static final int PROBE_PHASE = 1;
 
+  /** The refusal of a local hint must not look like that of the version. */
+  private static final int LOCAL_HINT_PHASE = 2;
+
   private final RequestHost host;
   private final AdmittedRequest request;
   private final List<NodeId> candidates;
@@ -111,7 +114,17 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
     if (trace.isOn()) ExplanationText.replied(trace, reply, plan);
     waits.awaited(reply.from());
     if (reply instanceof VnodeProtocol.Refused refused) {
-      apply(round.onRefused(refused.from(), refused.why()));
+      boolean isOfVersion =
+          reply.from().equals(router.self())
+              && RequestScope.phaseOf(reply.request()) != LOCAL_HINT_PHASE;
+      apply(
+          isOfVersion
+              ? round.onVersionRefused(refused.why())
+              : round.onRefused(refused.from(), refused.why()));
+      return;
+    }
+    if (reply instanceof VnodeProtocol.VersionQueued queued) {
+      apply(round.onVersionQueued(queued.siblings(), reach));
       return;
     }
     if (reply instanceof VnodeProtocol.LaterVersionFound later) {
@@ -358,19 +371,21 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
   public void sendHint(NodeId fallback, NodeId primary, Siblings siblings, Durability durability) {
     if (!hasRoomFor(fallback, siblings, hintDeadlineMillis())) return;
     router.stats().count(Metric.FALLBACKS_ASKED);
-    storeHint(fallback, primary, siblings, durability);
+    storeHint(request.number(), fallback, primary, siblings, durability);
   }
 
   @Override
   public void storeLocalHint(NodeId primary, Siblings siblings, Durability durability) {
-    storeHint(router.self(), primary, siblings, durability);
+    long number = RequestScope.numberOf(request.number(), LOCAL_HINT_PHASE);
+    storeHint(number, router.self(), primary, siblings, durability);
   }
 
-  private void storeHint(NodeId node, NodeId primary, Siblings siblings, Durability durability) {
+  private void storeHint(
+      long number, NodeId node, NodeId primary, Siblings siblings, Durability durability) {
     transport.sendToHints(
         node,
         new HintProtocol.StoreHint(
-            request.number(),
+            number,
             primary,
             plan.partition(),
             plan.replicas().stamp(),

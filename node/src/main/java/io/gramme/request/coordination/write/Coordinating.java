@@ -55,28 +55,45 @@ record Coordinating(
         : Optional.empty();
   }
 
+  /** Once the client has its response, nothing waits for the replication. */
+  @Override
+  public Step<WriteRound, WriteEffect> onVersionQueued(Siblings siblings, Reach reach) {
+    if (isAnswered || !asked.contains(constants.self())) return Step.to(this);
+    var begun = ReplicationProgress.begin(constants.plan(), constants.self(), siblings, reach);
+    return replicating(
+        begun,
+        constants.plan().needsSyncOfCoordinator()
+            ? Step.to(new SyncingAlone(this, begun.next()))
+            : new Replicating(constants, begun.next()).evaluate());
+  }
+
   @Override
   public Step<WriteRound, WriteEffect> onVersionCreated(Siblings siblings, Reach reach) {
     if (!asked.contains(constants.self())) return Step.to(this);
-    var progress = ReplicationProgress.begin(constants.plan(), constants.self(), siblings, reach);
-    List<WriteEffect> effects = new ArrayList<>(progress.effects());
-    if (hasTimedOut) effects.add(new WriteEffect.StartTimeout());
-    Step<WriteRound, WriteEffect> next =
+    var begun = ReplicationProgress.begin(constants.plan(), constants.self(), siblings, reach);
+    ReplicationProgress stored = begun.next().onOwnWriteStored().next();
+    return replicating(
+        begun,
         isAnswered
-            ? Completing.with(constants, progress.next())
-            : new Replicating(constants, progress.next()).evaluate();
+            ? Completing.with(constants, stored)
+            : new Replicating(constants, stored).evaluate());
+  }
+
+  private Step<WriteRound, WriteEffect> replicating(
+      Step<ReplicationProgress, WriteEffect> begun, Step<WriteRound, WriteEffect> next) {
+    List<WriteEffect> effects = new ArrayList<>(begun.effects());
+    if (hasTimedOut) effects.add(new WriteEffect.StartTimeout());
     effects.addAll(next.effects());
     return Step.to(next.next(), effects);
   }
 
   @Override
-  public Step<WriteRound, WriteEffect> onRefused(NodeId from, Reason why) {
-    if (!from.equals(constants.self())) return Step.to(this);
+  public Step<WriteRound, WriteEffect> onVersionRefused(Reason why) {
     // The log of the store may contain the version although the write failed.
     if (why == Reason.STORE_FAILED && !constants.plan().isRepeatable())
       return finish(new Refusal.FailedOnDisk());
     Refusal refusal = Refusal.of(why, constants.rules());
-    return mayTryElsewhere(refusal) ? failed(from, refusal) : finish(refusal);
+    return mayTryElsewhere(refusal) ? failed(constants.self(), refusal) : finish(refusal);
   }
 
   @Override

@@ -39,6 +39,8 @@ import java.util.Optional;
  * @param fallbacksTried number of the plan's fallbacks that were asked or skipped
  * @param hintSlot slot whose local hint is being stored, {@link #NONE}, or {@link #TIMED_OUT} if
  *     the local hint buffer did not respond
+ * @param holder the node that the client's token must name, because it may have the only copy: this
+ *     one once it has stored the version, and until then the first fallback that has
  */
 record ReplicationProgress(
     WritePlan plan,
@@ -48,7 +50,8 @@ record ReplicationProgress(
     List<ReplicaWrite> writes,
     Reach reach,
     int fallbacksTried,
-    int hintSlot) {
+    int hintSlot,
+    Optional<NodeId> holder) {
 
   private static final int NONE = -1;
 
@@ -63,25 +66,23 @@ record ReplicationProgress(
   }
 
   /**
-   * Sends a version that this node has stored to the other primaries, and to fallbacks for
-   * unreachable ones.
+   * Sends a version that this node has created to the other primaries, and to fallbacks for
+   * unreachable ones. This node counts only after {@link #onOwnWriteStored}.
    */
   static Step<ReplicationProgress, WriteEffect> begin(
       WritePlan plan, NodeId self, Siblings siblings, Reach reach) {
     List<NodeId> primaries = plan.primaries();
     boolean isPrimary = primaries.contains(self);
     int createdSlot = isPrimary ? primaries.indexOf(self) : 0;
-    Tally tally = plan.newTally();
-    boolean durable = isDurable(plan.durabilityOfCoordinator());
-    tally =
-        isPrimary ? tally.agree(createdSlot, durable) : tally.fallbackAgrees(createdSlot, durable);
+    Tally tally = isPrimary ? plan.newTally() : plan.newTally().askFallback(createdSlot);
     ReplicationProgress empty =
-        new ReplicationProgress(plan, self, siblings, tally, List.of(), reach, 0, NONE);
+        new ReplicationProgress(
+            plan, self, siblings, tally, List.of(), reach, 0, NONE, Optional.empty());
     Update update = empty.new Update();
-    for (int slot = 0; slot < primaries.size(); slot++) {
-      State state = slot == createdSlot ? State.STORED : State.PRIMARY_SENT;
-      update.writes.add(new ReplicaWrite(primaries.get(slot), state, List.of()));
-    }
+    for (NodeId primary : primaries)
+      update.writes.add(new ReplicaWrite(primary, State.PRIMARY_SENT, List.of()));
+    if (!isPrimary)
+      update.writes.set(createdSlot, update.writes.get(createdSlot).withFallback(self));
     for (int slot = 0; slot < primaries.size(); slot++)
       if (slot != createdSlot) update.sendToPrimary(slot);
     // This fallback created the version for the first primary. Send it to that primary too.
@@ -104,14 +105,23 @@ record ReplicationProgress(
   /** A primary, a fallback or this node's hint buffer stored the version. */
   Step<ReplicationProgress, WriteEffect> onStored(NodeId from) {
     Update update = new Update();
-    if (from.equals(self)) {
-      update.localHintStored();
-    } else {
-      int slot = plan.primaries().indexOf(from);
-      if (slot >= 0) update.storedByPrimary(slot);
-      else
-        slotOfFallback(from).ifPresent(fallbackSlot -> update.storedByFallback(from, fallbackSlot));
-    }
+    if (from.equals(self)) update.localHintStored();
+    else update.stored(from, plan.durabilityOfOthers());
+    return update.toStep();
+  }
+
+  /** This node has stored the version that it has created, as a primary or as a fallback. */
+  Step<ReplicationProgress, WriteEffect> onOwnWriteStored() {
+    Update update = new Update();
+    update.stored(self, plan.durabilityOfCoordinator());
+    update.holder = Optional.of(self);
+    return update.toStep();
+  }
+
+  /** This node has failed to store the version that it has created. */
+  Step<ReplicationProgress, WriteEffect> onOwnWriteFailed() {
+    Update update = new Update();
+    update.failed(self);
     return update.toStep();
   }
 
@@ -159,7 +169,7 @@ record ReplicationProgress(
     if (retried.status() == Tally.Status.OUT_OF_REACH) return Step.to(this);
     return Step.to(
         new ReplicationProgress(
-            plan, self, siblings, retried, writes, left, fallbacksTried, hintSlot),
+            plan, self, siblings, retried, writes, left, fallbacksTried, hintSlot, holder),
         effects);
   }
 
@@ -212,7 +222,7 @@ record ReplicationProgress(
 
   private ReplicationProgress with(Reach next) {
     return new ReplicationProgress(
-        plan, self, siblings, tally, writes, next, fallbacksTried, hintSlot);
+        plan, self, siblings, tally, writes, next, fallbacksTried, hintSlot, holder);
   }
 
   /** Collects the changes and effects of one input. */
@@ -223,6 +233,7 @@ record ReplicationProgress(
     private Tally tally = ReplicationProgress.this.tally;
     private int fallbacksTried = ReplicationProgress.this.fallbacksTried;
     private int hintSlot = ReplicationProgress.this.hintSlot;
+    private Optional<NodeId> holder = ReplicationProgress.this.holder;
     private boolean mustWait;
 
     /**
@@ -240,15 +251,21 @@ record ReplicationProgress(
       }
     }
 
-    void storedByPrimary(int slot) {
-      tally = tally.agree(slot, isDurable(plan.durabilityOfOthers()));
+    void stored(NodeId node, Durability durability) {
+      int slot = plan.primaries().indexOf(node);
+      if (slot >= 0) storedByPrimary(slot, isDurable(durability));
+      else slotOfFallback(node).ifPresent(it -> storedByFallback(node, it, isDurable(durability)));
+    }
+
+    private void storedByPrimary(int slot, boolean isDurable) {
+      tally = tally.agree(slot, isDurable);
       writes.set(slot, writes.get(slot).withState(State.STORED));
     }
 
-    void storedByFallback(NodeId fallback, int slot) {
-      ReplicaWrite write = writes.get(slot);
-      tally = tally.fallbackAgrees(slot, isDurable(plan.durabilityOfOthers()));
-      writes.set(slot, write.without(fallback).withState(State.STORED));
+    private void storedByFallback(NodeId fallback, int slot, boolean isDurable) {
+      tally = tally.fallbackAgrees(slot, isDurable);
+      writes.set(slot, writes.get(slot).without(fallback).withState(State.STORED));
+      if (holder.isEmpty()) holder = Optional.of(fallback);
     }
 
     void failed(NodeId node) {
@@ -383,7 +400,7 @@ record ReplicationProgress(
       if (mustWait) effects.add(new WriteEffect.StartTimeout());
       ReplicationProgress next =
           new ReplicationProgress(
-              plan, self, siblings, tally, writes, reach, fallbacksTried, hintSlot);
+              plan, self, siblings, tally, writes, reach, fallbacksTried, hintSlot, holder);
       return Step.to(next, effects);
     }
   }

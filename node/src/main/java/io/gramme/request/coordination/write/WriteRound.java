@@ -29,6 +29,11 @@ import java.util.Optional;
  *                └──created elsewhere, no candidate left, deadline───────────────────────────┘
  * </pre>
  *
+ * <p>The replication of a synced write begins while its coordinator syncs, so that the client waits
+ * for one sync and not for two. The coordinator counts only after its sync, and is replaced like
+ * any other replica if that fails or is late. If no other node syncs the write, {@link
+ * SyncingAlone} precedes {@link Replicating}.
+ *
  * <p>One node creates the version, because its dot contains that node's writer id: a primary or, if
  * none can, a fallback for the first primary. The candidates are tried in order. If one rejects the
  * write, is lost or does not respond in time, the next one is tried. All receive the same {@link
@@ -40,12 +45,21 @@ import java.util.Optional;
 public sealed interface WriteRound {
 
   /**
+   * This node created the version, which waits for its sync. {@link #onVersionCreated} or {@link
+   * #onVersionRefused} follows, or has come before.
+   */
+  Step<WriteRound, WriteEffect> onVersionQueued(Siblings siblings, Reach reach);
+
+  /**
    * This node created and stored the version, in its replica or as a hint.
    *
    * @param siblings all versions that are stored there
    * @param reach nodes that this write may ask
    */
   Step<WriteRound, WriteEffect> onVersionCreated(Siblings siblings, Reach reach);
+
+  /** This node has not created the version, or has failed to store it. */
+  Step<WriteRound, WriteEffect> onVersionRefused(Reason why);
 
   /**
    * This node has not created the version, because it stores a later one.
@@ -57,7 +71,7 @@ public sealed interface WriteRound {
   /** A replica or a hint buffer stored the version. */
   Step<WriteRound, WriteEffect> onStored(NodeId from);
 
-  /** A replica or a hint buffer rejected the version. */
+  /** Another replica, or a hint buffer, rejected the copy that this node has sent it. */
   Step<WriteRound, WriteEffect> onRefused(NodeId from, Reason why);
 
   /** A node is down. */
@@ -142,7 +156,7 @@ public sealed interface WriteRound {
   }
 
   /**
-   * This node stores the version and sends it to the other replicas or their fallbacks. The client
+   * This node has the version and sends it to the other replicas or their fallbacks. The client
    * waits.
    */
   record Replicating(Constants constants, ReplicationProgress progress) implements Replication {
@@ -177,7 +191,9 @@ public sealed interface WriteRound {
                         .reconciliation()
                         .resolve(progress.siblings())
                         .distinct(),
-                    new Context(progress.siblings().context(), constants.self().value())));
+                    new Context(
+                        progress.siblings().context(),
+                        progress.holder().orElse(constants.self()).value())));
         case OUT_OF_REACH -> outOfReach();
       };
     }
@@ -244,7 +260,7 @@ public sealed interface WriteRound {
   }
 
   /** The states in which the version is replicated. */
-  sealed interface Replication extends IgnoresInput {
+  sealed interface Replication extends IgnoresInput permits SyncingAlone, Replicating, Completing {
 
     ReplicationProgress progress();
 
@@ -257,6 +273,16 @@ public sealed interface WriteRound {
       List<WriteEffect> effects = new ArrayList<>(step.effects());
       effects.addAll(next.effects());
       return Step.to(next.next(), effects);
+    }
+
+    @Override
+    default Step<WriteRound, WriteEffect> onVersionCreated(Siblings siblings, Reach reach) {
+      return apply(progress().onOwnWriteStored());
+    }
+
+    @Override
+    default Step<WriteRound, WriteEffect> onVersionRefused(Reason why) {
+      return apply(progress().onOwnWriteFailed());
     }
 
     @Override
@@ -294,6 +320,16 @@ public sealed interface WriteRound {
 
     @Override
     default Step<WriteRound, WriteEffect> onVersionCreated(Siblings siblings, Reach reach) {
+      return Step.to(this);
+    }
+
+    @Override
+    default Step<WriteRound, WriteEffect> onVersionQueued(Siblings siblings, Reach reach) {
+      return Step.to(this);
+    }
+
+    @Override
+    default Step<WriteRound, WriteEffect> onVersionRefused(Reason why) {
       return Step.to(this);
     }
 

@@ -379,7 +379,8 @@ class CoordinatorsTest {
       create.replyTo().tell(new VersionCreated(create.request(), ANN, MILK));
       writer.expectMessageClass(WriteOutcome.Written.class);
       if (i == 2) {
-        assertThat(hints.expectMessageClass(StoreHint.class).request()).isEqualTo(create.request());
+        long number = hints.expectMessageClass(StoreHint.class).request();
+        assertThat(RequestScope.requestOf(number)).isEqualTo(create.request());
       }
     }
   }
@@ -398,7 +399,7 @@ class CoordinatorsTest {
     second.replyTo().tell(new VersionCreated(second.request(), ANN, large));
     writer.expectMessageClass(WriteOutcome.Written.class);
     StoreHint storeHint = hints.expectMessageClass(StoreHint.class);
-    assertThat(storeHint.request()).isEqualTo(second.request());
+    assertThat(RequestScope.requestOf(storeHint.request())).isEqualTo(second.request());
     assertThat(storeHint.target()).isEqualTo(BOB);
     assertThat(stats.total(Metric.PEER_SEND_REJECTED)).isEqualTo(1);
     storeHint.replyTo().tell(new Stored(storeHint.request(), ANN));

@@ -40,7 +40,7 @@ class IncrementRoundTest {
 
   @Test
   void triesNextCandidateAfterRejection() {
-    step = step.next().onRefused(ANN, Reason.OVERLOADED).next().onProbed(BOB);
+    step = step.next().onVersionRefused(Reason.OVERLOADED).next().onProbed(BOB);
     assertThat(step.effects()).contains(new Forward(BOB));
     var refused = new WriteOutcome.Refused(new Refusal.Overloaded("busy"));
     step = step.next().onForwardAnswered(BOB, refused);
@@ -49,13 +49,13 @@ class IncrementRoundTest {
 
   @Test
   void triesNextCandidateWhenDiskIsFull() {
-    step = step.next().onRefused(ANN, Reason.DISK_FULL).next().onProbed(BOB);
+    step = step.next().onVersionRefused(Reason.DISK_FULL).next().onProbed(BOB);
     assertThat(step.effects()).contains(new Forward(BOB));
   }
 
   @Test
   void namesDiskAndAsksNoOtherCandidateAfterFailedStore() {
-    step = step.next().onRefused(ANN, Reason.STORE_FAILED);
+    step = step.next().onVersionRefused(Reason.STORE_FAILED);
     var refused = new WriteOutcome.Refused(new Refusal.FailedOnDisk());
     assertThat(step.effects()).containsExactly(new Reply(refused));
     assertThat(refused.why().mayBeApplied()).isTrue();
@@ -75,7 +75,7 @@ class IncrementRoundTest {
 
   @Test
   void reportsUnknownOutcomeWhenCandidateIsLost() {
-    step = step.next().onRefused(ANN, Reason.OVERLOADED).next().onProbed(BOB);
+    step = step.next().onVersionRefused(Reason.OVERLOADED).next().onProbed(BOB);
     assertThat(step.next().onLost(CAT).effects()).isEmpty();
     assertThat(step.next().onSuspected(BOB).effects()).isEmpty();
     step = step.next().onLost(BOB);
@@ -84,7 +84,7 @@ class IncrementRoundTest {
 
   @Test
   void waitsForSlowCandidate() {
-    step = step.next().onRefused(ANN, Reason.OVERLOADED).next().onProbed(BOB);
+    step = step.next().onVersionRefused(Reason.OVERLOADED).next().onProbed(BOB);
     step = step.next().onTimeout();
     assertThat(step.effects()).isEmpty();
     step = step.next().onDeadline();

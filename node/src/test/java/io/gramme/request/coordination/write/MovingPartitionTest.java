@@ -188,7 +188,7 @@ class MovingPartitionTest extends WriteRoundFixture {
   @Test
   void forwardsToNoFallbackWhenCandidateRejectsWrite() {
     step = WriteRound.begin(plan(PENDING, 0), ANN, RULES, List.of(ANN, BOB, EVE));
-    refusedBy(ANN, Reason.RING_CHANGED);
+    versionRefused(Reason.RING_CHANGED);
     assertThat(step.effects()).containsExactly(WRITE_MOVED);
     step = WriteRound.begin(plan(PENDING, 0), FAY, RULES, List.of(BOB, EVE));
     step = step.next().onForwardAnswered(BOB, new WriteOutcome.Refused(new Refusal.RingChanged()));

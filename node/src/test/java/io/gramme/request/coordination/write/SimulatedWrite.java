@@ -149,7 +149,7 @@ final class SimulatedWrite implements WriteEffect.Shell {
   @Override
   public void createVersion(Durability durability) {
     attempted.add(coordinator);
-    var response = new Response(this::onCreated, refusedBy(coordinator));
+    var response = new Response(this::onCreated, this::onVersionRefused);
     ask(
         coordinator,
         false,
@@ -161,11 +161,15 @@ final class SimulatedWrite implements WriteEffect.Shell {
     assertThat(plan.fallbacks()).as("node that creates a hinted version").contains(coordinator);
     attempted.add(coordinator);
     var hint = new HintName(coordinator, absent, true);
-    var response = new Response(this::onCreated, refusedBy(coordinator));
+    var response = new Response(this::onCreated, this::onVersionRefused);
     simulation.network.send(
         coordinator,
         coordinator,
         () -> simulation.createHintedVersion(hint, plan, durability, response));
+  }
+
+  private void onVersionRefused(Reason why) {
+    input(coordinator, () -> apply(round.onVersionRefused(why)));
   }
 
   private void onCreated(LocalRecord stored) {

@@ -239,7 +239,7 @@ class SloppyWriteTest extends WriteRoundFixture {
   @Test
   void asksFallbackWhenAllPrimariesFail() {
     step = WriteRound.begin(plan(2), ANN, RULES, List.of(ANN, EVE));
-    refusedBy(ANN, Reason.DISK_FULL);
+    versionRefused(Reason.DISK_FULL);
     assertThat(step.effects()).containsExactly(new Forward(EVE), WAIT);
   }
 

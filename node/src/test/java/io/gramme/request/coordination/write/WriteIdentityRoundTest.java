@@ -105,7 +105,7 @@ class WriteIdentityRoundTest {
   @Test
   void reportsUnknownOutcomeWhenRepeatOfClientIsTooLate() {
     WriteRound here = begin(FIRST.repeated(), ANN, BOB).next();
-    assertThat(here.onRefused(ANN, Reason.REPEAT_TOO_LATE).effects())
+    assertThat(here.onVersionRefused(Reason.REPEAT_TOO_LATE).effects())
         .containsExactly(new Reply(refused(new Refusal.OutcomeUnknown())));
   }
 

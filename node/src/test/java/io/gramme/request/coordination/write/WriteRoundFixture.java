@@ -51,6 +51,14 @@ abstract class WriteRoundFixture {
     step = step.next().onVersionCreated(MADE, Reach.of(reachable));
   }
 
+  void queued(Set<NodeId> reachable) {
+    step = step.next().onVersionQueued(MADE, Reach.of(reachable));
+  }
+
+  void versionRefused(Reason why) {
+    step = step.next().onVersionRefused(why);
+  }
+
   void stored(NodeId from) {
     step = step.next().onStored(from);
   }

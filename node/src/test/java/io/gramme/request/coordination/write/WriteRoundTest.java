@@ -183,7 +183,7 @@ class WriteRoundTest extends WriteRoundFixture {
   @ParameterizedTest
   @EnumSource(Reason.class)
   void triesNextCandidateExceptAfterLimitRingChangeOrLateRepeat(Reason why) {
-    refusedBy(ANN, why);
+    versionRefused(why);
     switch (why) {
       case TOO_MANY_SIBLINGS ->
           assertThat(step.effects()).containsExactly(refused(new Refusal.TooManySiblings(5)));
@@ -209,7 +209,7 @@ class WriteRoundTest extends WriteRoundFixture {
 
   @Test
   void triesEachCandidateOnceInOrder() {
-    refusedBy(ANN, Reason.STORE_FAILED);
+    versionRefused(Reason.STORE_FAILED);
     assertThat(step.effects()).containsExactly(new Forward(BOB), WAIT);
     lost(BOB);
     assertThat(step.effects()).containsExactly(new Forward(CAT), WAIT);
