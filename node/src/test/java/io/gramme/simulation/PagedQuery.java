@@ -136,7 +136,8 @@ public final class PagedQuery {
     }
 
     private void onReply(Reply reply) {
-      process.requests.lateness().onResponse(reply.from(), timedNumber);
+      if (isFinished || round.isLastOfSender(List.of(reply)))
+        process.requests.lateness().onResponse(reply.from(), timedNumber);
       if (reply instanceof VnodeProtocol.Refused it && it.why() == Reason.RING_CHANGED)
         listener.onFenced();
       apply(round.onReplies(List.of(reply), machine.wallMillis()));

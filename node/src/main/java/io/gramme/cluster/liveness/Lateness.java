@@ -23,9 +23,11 @@ import java.util.function.Predicate;
  * which all are slow has no late node either.
  */
 public final class Lateness {
-  /** The kinds of messages. A node with a slow disk reads quickly, and a scan can take long. */
+  /**
+   * The kinds of messages, whose times differ. A node that is late for reads or writes is late for
+   * all: with a slow disk, it returns a new value only after its sync.
+   */
   public enum Work {
-    /** A node that is late for these is late for all. */
     READ,
     WRITE,
     SCAN
@@ -225,6 +227,7 @@ public final class Lateness {
           node.of(work).judge(limit + node.distanceNanos(), now);
           if (node.of(work).isLate(now)
               || node.of(Work.READ).isLate(now)
+              || node.of(Work.WRITE).isLate(now)
               || now < node.avoidedUntil) late.add(id);
         });
     return new Verdict(Set.copyOf(late), limit);

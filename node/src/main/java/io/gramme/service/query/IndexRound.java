@@ -4,8 +4,10 @@ import io.gramme.core.index.IndexScan;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
 import io.gramme.replica.vnode.protocol.QueryProtocol.Target;
 import io.gramme.replica.vnode.protocol.QueryProtocol.TermSearch;
+import io.gramme.replica.vnode.protocol.QueryProtocol.TermsOfNode;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.Refusal;
@@ -55,13 +57,16 @@ public final class IndexRound {
   /** A read has no other replica to ask. After this many replica timeouts, a new plan finds one. */
   private static final int REPLICA_TIMEOUTS_PER_READ = 4;
 
+  /** The read of a key from the replicas whose entries differ. */
+  private record KeyRead(Blob key, List<NodeId> replicas, long askedMillis) {}
+
   private final PageRequest request;
   private final long replicaTimeoutMillis;
   private final boolean canDetectSilence;
   private final LongSupplier requestNumbers;
   private final NodeStandings nodes;
   private final PageEntries entries;
-  private final Map<Long, Blob> reads = new HashMap<>();
+  private final Map<Long, KeyRead> reads = new HashMap<>();
   private QueryPlan plan;
   private RingMerge merge;
   private long deadlineMillis;
@@ -98,6 +103,15 @@ public final class IndexRound {
     return withTick(advance(nowMillis), nowMillis);
   }
 
+  /**
+   * Whether the sender of a frame owes no other response, so that its time counts for its lateness.
+   * A node with a slow disk responds at once for the partitions in which no write waits.
+   */
+  public boolean isLastOfSender(List<Reply> frame) {
+    Reply first = frame.get(0);
+    return first instanceof TermsOfNode || !merge.awaitsMoreOf(first.from(), frame.size());
+  }
+
   /** The responses of one frame. The requests that they permit share frames too. */
   public List<QueryEffect> onReplies(List<Reply> replies, long nowMillis) {
     if (isFinished) return List.of();
@@ -108,8 +122,9 @@ public final class IndexRound {
 
   /** The outcome of a {@link QueryEffect.Read}. */
   public List<QueryEffect> onRead(long number, ReadOutcome outcome, long nowMillis) {
-    Blob key = reads.remove(number);
-    if (isFinished || key == null) return List.of();
+    KeyRead read = reads.remove(number);
+    if (isFinished || read == null) return List.of();
+    Blob key = read.key();
     if (outcome instanceof ReadOutcome.Found found)
       entries.onRead(key, Set.copyOf(request.query().entriesOf(key, found.siblings(), nowMillis)));
     else if (outcome instanceof ReadOutcome.NotFound) entries.onRead(key, Set.of());
@@ -127,8 +142,21 @@ public final class IndexRound {
     nodes.onPlan(current);
     merge.onTick(nowMillis, replicaTimeoutMillis);
     boolean isQuiet = reads.isEmpty() && !merge.awaitsResponse();
-    if (pausedBy.isPresent() && isQuiet && nowMillis < deadlineMillis) planAgain(current);
+    boolean needsPlan = (pausedBy.isPresent() && isQuiet) || givesUpReadAtLateNode(nowMillis);
+    if (needsPlan && nowMillis < deadlineMillis) planAgain(current);
     return withTick(advance(nowMillis), nowMillis);
+  }
+
+  /**
+   * A node with a slow disk can respond to a scan at once, and then hold a read back for a sync. A
+   * new plan asks other replicas, if there are enough.
+   */
+  private boolean givesUpReadAtLateNode(long nowMillis) {
+    for (KeyRead read : reads.values())
+      for (NodeId node : read.replicas())
+        if (nodes.givesUpRead(node, nowMillis - read.askedMillis(), replicaTimeoutMillis))
+          return true;
+    return false;
   }
 
   PageMemory.Use memory() {
@@ -138,6 +166,7 @@ public final class IndexRound {
   private void planAgain(QueryPlan current) {
     plan = current;
     pausedBy = Optional.empty();
+    reads.clear();
     entries.removeWaiting();
     merge = new RingMerge(request, plan, nodes, entries.position());
   }
@@ -165,7 +194,7 @@ public final class IndexRound {
       entries.add(entry);
     } else if (entries.addUndecided(entry)) {
       long number = requestNumbers.getAsLong();
-      reads.put(number, entry.key());
+      reads.put(number, new KeyRead(entry.key(), candidate.toRead(), nowMillis));
       Key key = new Key(request.query().bucket(), entry.key());
       long timeoutMillis =
           Math.min(REPLICA_TIMEOUTS_PER_READ * replicaTimeoutMillis, deadlineMillis - nowMillis);

@@ -15,6 +15,7 @@ final class NodeStandings {
 
   private final Map<NodeId, Long> lastResponseMillis = new HashMap<>();
   private final Set<NodeId> slow = new HashSet<>();
+  private final Set<NodeId> withAbandonedRead = new HashSet<>();
   private QueryPlan plan;
 
   NodeStandings(QueryPlan plan) {
@@ -39,6 +40,16 @@ final class NodeStandings {
     long silentSince = Math.max(askedMillis, lastResponseMillis.getOrDefault(node, askedMillis));
     boolean isLate = plan.standing().apply(node) == QueryPlan.Standing.LATE;
     return nowMillis - silentSince >= (isLate ? timeoutMillis / LATE_DIVISOR : timeoutMillis);
+  }
+
+  /**
+   * Whether a read has waited long enough for a late node. It is true once for each node, because
+   * the quorum may need it.
+   */
+  boolean givesUpRead(NodeId node, long waitedMillis, long timeoutMillis) {
+    return plan.standing().apply(node) == QueryPlan.Standing.LATE
+        && waitedMillis >= timeoutMillis / LATE_DIVISOR
+        && withAbandonedRead.add(node);
   }
 
   /** The preference of a replica that has no request and has rejected none. */

@@ -148,9 +148,10 @@ public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Co
   private Behavior<Command> onReplicasReplied(ReplicasReplied replied) {
     if (replied.replies().isEmpty()) return this;
     Reply first = replied.replies().get(0);
-    node.view().lateness().onResponse(first.from(), timedNumberOf(pageOf(first.request())));
-    return apply(
-        pageOf(first.request()), (page, now) -> page.round.onReplies(replied.replies(), now));
+    int number = pageOf(first.request());
+    if (!pages.containsKey(number) || pages.get(number).round.isLastOfSender(replied.replies()))
+      node.view().lateness().onResponse(first.from(), timedNumberOf(number));
+    return apply(number, (page, now) -> page.round.onReplies(replied.replies(), now));
   }
 
   private Behavior<Command> onKeyRead(KeyRead read) {
@@ -218,7 +219,7 @@ public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Co
     timers.cancel(new TickDue(page));
   }
 
-  /** Any response to a page counts. No request for a key has such a number. */
+  /** No request for a key has such a number. */
   private static long timedNumberOf(int page) {
     return Long.MIN_VALUE + Integer.toUnsignedLong(page);
   }

@@ -177,6 +177,12 @@ final class RingMerge {
     else onReply(reply, 1, nowMillis);
   }
 
+  /** Whether a node owes more than this number of responses. */
+  boolean awaitsMoreOf(NodeId node, int responses) {
+    return asked.values().stream().filter(it -> it.source().node().equals(node)).count()
+        > responses;
+  }
+
   private boolean isForGroup(Reply reply) {
     Asked it = asked.get(reply.request());
     return it != null && it.partition().partitions().size() > 1;

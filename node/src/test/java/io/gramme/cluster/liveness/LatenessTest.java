@@ -55,7 +55,8 @@ class LatenessTest {
     assertThat(lateness.lasting()).isEmpty();
     for (int i = 0; i < 10; i++) second(Work.WRITE, 1, 1, 1, 1, 400);
     assertThat(lateness.lasting()).isEqualTo(Map.of(EVE, Work.WRITE));
-    assertThat(lateness.late(Work.READ)).isEmpty();
+    assertThat(lateness.late(Work.READ)).containsOnly(EVE);
+    assertThat(lateness.late(Work.SCAN)).containsOnly(EVE);
 
     assertThat(secondsUntilPrompt()).isEqualTo(15);
     assertThat(lateness.lasting()).isEmpty();

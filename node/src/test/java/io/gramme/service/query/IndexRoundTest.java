@@ -337,6 +337,20 @@ class IndexRoundTest {
   }
 
   @Test
+  void asksOtherReplicaWhenLateOneHoldsReadBack() {
+    ring.store("b", tagged(1, "t"), List.of(BOB, CAT));
+    ring.beforeEffect =
+        effect -> {
+          if (!(effect instanceof Read read) || !ring.holdingReads.isEmpty()) return;
+          NodeId other = read.plan().primaries().contains(BOB) ? BOB : CAT;
+          ring.holdingReads.add(other);
+          ring.standings.put(other, Standing.LATE);
+        };
+    assertThat(keys(page(10))).containsExactly("b");
+    assertThat(ring.nowMillis - QueriedRing.START_MILLIS).isEqualTo(100);
+  }
+
+  @Test
   void continuesFromLastDecidedEntryWhenReplicaPausesBeforeRead() {
     ring.store("a", tagged(1, "t"), THREE);
     ring.store("b", tagged(1, "t"), List.of(BOB, CAT));

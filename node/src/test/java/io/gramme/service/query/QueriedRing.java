@@ -95,6 +95,10 @@ final class QueriedRing implements QueryEffect.Shell {
   final Map<NodeId, Reason> refusals = new HashMap<>();
   final Set<NodeId> paused = new HashSet<>();
   final Set<NodeId> slow = new HashSet<>();
+
+  /** These nodes respond to scans, and to no read of a key. */
+  final Set<NodeId> holdingReads = new HashSet<>();
+
   final Set<NodeId> unverified = new HashSet<>();
   final Map<NodeId, Set<Integer>> lostPartitions = new HashMap<>();
 
@@ -326,6 +330,7 @@ final class QueriedRing implements QueryEffect.Shell {
 
   @Override
   public void read(long request, ReadPlan plan, Duration timeout) {
+    if (plan.primaries().stream().anyMatch(holdingReads::contains)) return;
     ReadOutcome read = read(plan);
     maxReadsInFlight = Math.max(maxReadsInFlight, ++reads);
     inFlight.add(

@@ -27,7 +27,6 @@ import io.gramme.request.consensus.KeyOperation;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.WriteOptions;
-import io.gramme.request.coordination.WriteOptions.SyncOnWrite;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.service.query.Queries;
 import io.gramme.simulation.Clients;
@@ -62,11 +61,7 @@ final class TimedClients implements Clients {
   private static final Bucket SESSIONS = new Bucket("sessions", Blob.utf8("b"));
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final ReadOptions READING = ReadOptions.defaults(TIMEOUT);
-
-  /** Only a sync takes time on a simulated disk. */
-  private static final WriteOptions WRITING =
-      new WriteOptions(
-          Quorum.DEFAULT, Quorum.DEFAULT, Quorum.DEFAULT, Quorum.DEFAULT, SyncOnWrite.ALL, TIMEOUT);
+  private static final WriteOptions WRITING = WriteOptions.defaults(TIMEOUT);
 
   private static final int ROUNDS = 400;
   private static final int ROUND_MILLIS = 30;
