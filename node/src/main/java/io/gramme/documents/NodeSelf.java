@@ -21,6 +21,8 @@ import java.util.Optional;
  * @param tls absent without a certificate
  * @param clockMillis its wall clock, in milliseconds since 1970
  * @param clockJumpMillis the difference between its wall clock and the time that it uses
+ * @param clockConfirmed whether a majority of the members has confirmed that time; absent for an
+ *     earlier version
  * @param operatorPort 0 without such a port, and absent for a version that has none. No ring state
  *     contains it, because earlier versions reject unknown fields there
  * @param pbPort its port for Protocol Buffers; 0 if it is not open, and absent for a version that
@@ -42,6 +44,7 @@ public record NodeSelf(
     Optional<TlsStatus> tls,
     Optional<Long> clockMillis,
     long clockJumpMillis,
+    Optional<Boolean> clockConfirmed,
     Optional<Integer> operatorPort,
     Optional<Integer> pbPort,
     Optional<AccessCounts> access) {
@@ -99,6 +102,7 @@ public record NodeSelf(
         tls,
         clockMillis,
         clockJumpMillis,
+        clockConfirmed,
         Optional.of(port),
         pbPort,
         Optional.of(counts).filter(it -> !it.equals(AccessCounts.NONE)));

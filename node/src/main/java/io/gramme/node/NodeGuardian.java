@@ -322,10 +322,11 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
 
   private Behavior<Command> onRingPublished(RingPublished message) {
     fences.adopt(message.ring());
-    dependencies.view().publishRing(message.ring());
-    if (message.ring().isSettled()) dependencies.stats().failingKeys().onRingSettled();
     Set<NodeId> others = new HashSet<>(message.ring().participants());
     others.remove(dependencies.self().id());
+    dependencies.view().time().onOtherMembers(others);
+    dependencies.view().publishRing(message.ring());
+    if (message.ring().isSettled()) dependencies.stats().failingKeys().onRingSettled();
     tellCatalogs(new CatalogKeeper.RingKnown(Set.copyOf(others)));
     for (RingRecipient each : RingRecipient.values()) inputOf(each).accept(message.ring());
     return this;

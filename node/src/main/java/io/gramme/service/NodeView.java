@@ -77,7 +77,6 @@ public final class NodeView {
   }
 
   public void publishRing(Ring now) {
-    time.onMembers(now.participants().size());
     ring = now;
   }
 

@@ -9,6 +9,7 @@ public final class Disturbances {
   private final World world;
   private long harmMillis;
   private long suspicionMillis;
+  private long disputeMillis;
   private long ringMillis = -1;
   private long latestClockMillis;
 
@@ -31,12 +32,26 @@ public final class Disturbances {
     suspicionMillis = world.now();
   }
 
+  /** The time of a node is disputed now. */
+  void addDispute() {
+    disputeMillis = world.now();
+  }
+
   void addRingChange() {
     ringMillis = world.now();
   }
 
   /** When a fault last began or ended, apart from wrong suspicions. It can be in the future. */
   public long lastHarmMillis() {
+    return Math.max(disputeMillis, lastFaultMillis());
+  }
+
+  /** The last change for a request that needs no clock, to which a disputed time is no fault. */
+  public long lastChangeApartFromDisputesMillis() {
+    return Math.max(lastFaultMillis(), suspicionMillis);
+  }
+
+  private long lastFaultMillis() {
     return Math.max(harmMillis, world.network.lastChangeMillis());
   }
 

@@ -34,9 +34,9 @@ public enum Fault {
   SLOW_DISK,
   /** A clock gets another error, within the limit of the scenario. */
   SKEW_CLOCK,
-  /** One clock or all are wrong by two hours for a while. */
+  /** One clock, a minority or all are wrong by two hours for a while. */
   JUMP_CLOCK,
-  /** A machine starts with a wrong clock, alone or while another is down. */
+  /** Up to half of the machines start with wrong clocks, cut off or while another is down. */
   BOOT_WITH_WRONG_CLOCK,
   /** Nodes restart at new addresses, or at each other's. */
   MOVE,

@@ -4,16 +4,22 @@ import io.gramme.core.causality.NodeTime;
 import io.gramme.core.causality.PeerClock;
 import io.gramme.core.causality.SteadyClock;
 import io.gramme.core.causality.SteadyClock.Removal;
+import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The wrong clock of a machine, and the product's {@link SteadyClock} above it. */
 final class MachineClock implements SteadyClock.Memory, NodeTime {
 
   static final long MAX_DRIFT_MILLIS = 10_000;
-  private static final long JUMP_TIMEOUT_MILLIS = 60_000;
+  static final long JUMP_TIMEOUT_MILLIS = 60_000;
+  private static final int MAX_DISPUTED_CHECKS = 3;
 
   private final Machine machine;
   private final World world;
@@ -23,7 +29,7 @@ final class MachineClock implements SteadyClock.Memory, NodeTime {
   private boolean isNew = true;
   private OptionalLong storedOffset = OptionalLong.empty();
   private OptionalLong passedMillis = OptionalLong.empty();
-  private int members;
+  private Set<NodeId> otherMembers = Set.of();
   private SteadyClock steady;
 
   /**
@@ -33,6 +39,11 @@ final class MachineClock implements SteadyClock.Memory, NodeTime {
   private boolean startsLonely;
 
   private long rewoundMillis;
+
+  /** Whether the time of the node may still be that of a wrong start. */
+  private boolean hasWrongStart;
+
+  private int disputedBesideMajority;
 
   MachineClock(Machine machine) {
     this.machine = machine;
@@ -86,8 +97,9 @@ final class MachineClock implements SteadyClock.Memory, NodeTime {
   }
 
   void onRing(Ring ring) {
-    members = ring.participants().size();
-    steady.onMembers(members);
+    otherMembers = new TreeSet<>(ring.participants());
+    otherMembers.remove(machine.id);
+    steady.onOtherMembers(otherMembers);
   }
 
   void onPeers() {
@@ -100,6 +112,7 @@ final class MachineClock implements SteadyClock.Memory, NodeTime {
     isNew = false;
     storedOffset = OptionalLong.empty();
     bootErrorMillis = wrongMillis;
+    hasWrongStart = wrongMillis != 0;
     world.timeline.after(forMillis, () -> bootErrorMillis = 0);
   }
 
@@ -111,10 +124,48 @@ final class MachineClock implements SteadyClock.Memory, NodeTime {
   /** Until some clock has jumped, a comparison only stores the offset and finds the peers. */
   void check() {
     if (world.has(PlantedFault.LONELY_MEMBER_TRUSTS_ITS_CLOCK))
-      steady.onMembers(peers().isEmpty() ? 1 : members);
-    if (world.hasHappened(Event.STARTS_WITH_WRONG_CLOCK) && isDisputed()) world.disturbances.add();
+      steady.onOtherMembers(peers().isEmpty() ? Set.of() : otherMembers);
+    if (world.has(PlantedFault.MINORITY_CONFIRMS_ITS_CLOCKS) && !peers().isEmpty())
+      steady.onOtherMembers(peers().stream().map(PeerClock::node).collect(Collectors.toSet()));
+    if (world.hasHappened(Event.STARTS_WITH_WRONG_CLOCK) && isDisputed()) {
+      world.disturbances.addDispute();
+      // Limit "Different times".
+      if (joined().anyMatch(it -> !isNear(it.clock.steady.getAsLong(), steady.getAsLong())))
+        world.disturbances.add();
+    }
     if (storedOffset.isEmpty() || world.hasHappened(Event.CLOCK_JUMPS) || steady.isUncertain())
       steady.check().ifPresent(message -> world.note(() -> machine.id + ": " + message));
+    if (world.hasHappened(Event.CLOCK_JUMPS)) checkPromises();
+  }
+
+  private void checkPromises() {
+    if (bootErrorMillis == 0 && hasRightTime()) hasWrongStart = false;
+    if (!hasWrongStart && !hasRightTime())
+      throw new ViolationException(machine.id + " takes the time of a wrong minority");
+    disputedBesideMajority =
+        isDisputed() && reachesRightMajority() ? disputedBesideMajority + 1 : 0;
+    if (disputedBesideMajority > MAX_DISPUTED_CHECKS)
+      throw new ViolationException(
+          "the time of " + machine.id + " stays disputed although most members have the right one");
+  }
+
+  private boolean reachesRightMajority() {
+    Set<NodeId> all = machine.ring().participants();
+    long right = joined().filter(it -> all.contains(it.id) && it.clock.hasRightTime()).count();
+    return all.contains(machine.id) && 2 * right > all.size();
+  }
+
+  private boolean hasRightTime() {
+    return isNear(steady.getAsLong(), world.trueMillis());
+  }
+
+  private static boolean isNear(long oneMillis, long otherMillis) {
+    return Math.abs(oneMillis - otherMillis) <= MAX_DRIFT_MILLIS;
+  }
+
+  /** This machine, and those that it reaches. */
+  private Stream<Machine> joined() {
+    return world.members.all().stream().filter(machine::isJoinedTo);
   }
 
   void skew() {
@@ -146,7 +197,10 @@ final class MachineClock implements SteadyClock.Memory, NodeTime {
       if (peer != machine && machine.isJoinedTo(peer))
         clocks.add(
             new PeerClock(
-                peer.clock.machineMillis() - world.now(), peer.clock.steady.jumpMillis()));
+                peer.id,
+                peer.clock.machineMillis() - world.now(),
+                peer.clock.steady.jumpMillis(),
+                peer.clock.steady.isConfirmed()));
     }
     return clocks;
   }

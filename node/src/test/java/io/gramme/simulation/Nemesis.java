@@ -10,13 +10,6 @@ public final class Nemesis {
 
   private static final int AGREEMENT_MILLIS = 100_000;
   private static final int LONG_SPLIT_MILLIS = 40_000;
-  private static final long JUMP_MILLIS = 7_200_000;
-
-  /**
-   * It exceeds every lifetime, and the log entries of such a clock still become old in a history.
-   */
-  private static final long BOOT_LEAD_MILLIS = 150_000;
-
   private static final int VERSIONS_WITHOUT_INDEXES_PER_MILLE = 400;
 
   private static final int EARLY_CRASHES_PER_MILLE = 20;
@@ -144,8 +137,8 @@ public final class Nemesis {
               () -> hardware.slowMillis = random.between(50, 1_500),
               () -> hardware.slowMillis = 0);
       case SKEW_CLOCK -> skewClock(machine);
-      case JUMP_CLOCK -> jumpClocks(machine);
-      case BOOT_WITH_WRONG_CLOCK -> bootWithWrongClock(machine);
+      case JUMP_CLOCK -> world.wrongClocks.jump(machine);
+      case BOOT_WITH_WRONG_CLOCK -> world.wrongClocks.boot(machine);
       case MOVE -> move();
       case CHANGE_MEMBERS -> world.operator.changeMembers();
       case DELAY_GOSSIP -> machine.journal.ignoreGossip(random.between(1_000, 15_000));
@@ -195,7 +188,7 @@ public final class Nemesis {
     cut(side, random.chance(200) ? List.of(random.any(all)) : List.of(), random.chance(250));
   }
 
-  private void cut(List<Machine> side, List<Machine> bridges, boolean isOneWay) {
+  void cut(List<Machine> side, List<Machine> bridges, boolean isOneWay) {
     if (world.now() < longSplitEndMillis) return;
     world.count(Event.SPLITS, 1);
     world.note(
@@ -247,43 +240,6 @@ public final class Nemesis {
     world.count(Event.CLOCK_JUMPS, machine.id);
     world.disturbances.add();
     machine.clock.skew();
-  }
-
-  /**
-   * A machine starts with a wrong clock, alone or while another is down. One clock is wrong at a
-   * time.
-   */
-  private void bootWithWrongClock(Machine machine) {
-    List<Machine> others =
-        world.members.participants().stream().filter(it -> it != machine).toList();
-    if (others.size() < 2
-        || world.members.all().stream()
-            .filter(it -> it.isInService() || it.process().isPresent())
-            .anyMatch(it -> it.clock.isBooting() || it.clock.hasJumped())) return;
-    long wrongMillis = random.chance(600) ? BOOT_LEAD_MILLIS : -JUMP_MILLIS;
-    int forMillis = random.between(2_000, 15_000);
-    world.count(Event.CLOCK_JUMPS, 1);
-    world.count(Event.STARTS_WITH_WRONG_CLOCK, 1);
-    world.note(() -> machine.id + " boots with a clock that is off by " + wrongMillis + " ms");
-    boolean isLonely = random.chance(400);
-    if (isLonely) cut(List.of(machine), List.of(), false);
-    else random.any(others).crash(false, random.between(1_000, forMillis + 3_000));
-    machine.crash(true, random.below(500));
-    machine.clock.boot(wrongMillis, forMillis, isLonely);
-  }
-
-  private void jumpClocks(Machine machine) {
-    // With a wrong start, the wrong clocks could be a majority, against which nothing is promised.
-    if (world.members.inService().stream().anyMatch(it -> it.clock.isBooting())) return;
-    world.count(Event.CLOCK_JUMPS, 1);
-    long millis = random.chance(500) ? JUMP_MILLIS : -JUMP_MILLIS;
-    List<Machine> all = random.chance(300) ? world.members.inService() : List.of(machine);
-    world.note(() -> "the clocks of " + ids(all) + " jump by " + millis + " ms");
-    during(
-        Fault.JUMP_CLOCK,
-        machine,
-        () -> all.forEach(it -> it.clock.jump(millis)),
-        () -> all.forEach(it -> it.clock.jump(0)));
   }
 
   /** Moves some or all nodes to new addresses, or to each other's. */

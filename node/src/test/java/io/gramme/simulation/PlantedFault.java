@@ -44,6 +44,8 @@ public enum PlantedFault {
   SERVE_WITH_DISPUTED_TIME,
   /** A member that reaches no other one takes its clock for right. */
   LONELY_MEMBER_TRUSTS_ITS_CLOCK,
+  /** The members that respond confirm a time, although they are no majority. */
+  MINORITY_CONFIRMS_ITS_CLOCKS,
   /** A node does not look for missing members at its seeds. */
   ASK_NO_SEEDS,
   /** A node continues with a disk from before a tombstone was reaped. */
@@ -118,6 +120,8 @@ public enum PlantedFault {
   COPY_COUNTS_AS_VOTE,
   /** An old replica confirms a fence and does not set it. */
   NO_FENCE,
+  /** A change of the ring ignores the replicas beyond its N. */
+  NO_FENCE_OF_FURTHER_REPLICAS,
   /** A write whose proposal had no majority begins again as a new one. */
   RETRY_FORGETS_PROPOSAL,
   /** A batch of changes takes its own proposal for an earlier revision. */

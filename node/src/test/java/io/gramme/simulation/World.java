@@ -38,6 +38,7 @@ public final class World {
 
   final Observers observers = new Observers(timeline);
   final Stalls stalls;
+  final WrongClocks wrongClocks;
   final DecodedCopies decoded = new DecodedCopies();
   final List<Clients> kinds = new ArrayList<>();
 
@@ -51,6 +52,7 @@ public final class World {
     this.operator = new Operator(this);
     this.nemesis = new Nemesis(this);
     this.stalls = new Stalls(this);
+    this.wrongClocks = new WrongClocks(this);
   }
 
   public static World of(Scenario scenario) {

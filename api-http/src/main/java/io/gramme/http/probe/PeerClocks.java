@@ -1,6 +1,7 @@
 package io.gramme.http.probe;
 
 import io.gramme.core.causality.PeerClock;
+import io.gramme.core.model.NodeId;
 import io.gramme.platform.stats.Metric;
 import io.gramme.service.metrics.MetricSample;
 import java.util.ArrayDeque;
@@ -25,6 +26,9 @@ public final class PeerClocks {
   /** The age at which a sample expires. */
   static final long MAX_AGE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+  /** A large ring probes four peers a second in turn. A majority must still have samples. */
+  private static final long AGE_PER_PEER_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
   /** A response that has waited through a pause would show a wrong clock. */
   private static final double MAX_TRIP_SECONDS = 5;
 
@@ -36,7 +40,7 @@ public final class PeerClocks {
 
   private final LongSupplier wallMillis;
   private final LongSupplier nanos;
-  private final SortedMap<String, Deque<Sample>> samples = new TreeMap<>();
+  private final SortedMap<NodeId, Deque<Sample>> samples = new TreeMap<>();
 
   /**
    * The measurement from one response.
@@ -45,7 +49,12 @@ public final class PeerClocks {
    * @param errorSeconds the maximum error: half the round trip
    * @param jumpMillis the peer's wall clock minus the time that the peer uses
    */
-  private record Sample(long atNanos, double offsetMillis, double errorSeconds, long jumpMillis) {}
+  private record Sample(
+      long atNanos,
+      double offsetMillis,
+      double errorSeconds,
+      long jumpMillis,
+      boolean isConfirmed) {}
 
   /** Uses the clocks of this process. */
   public PeerClocks() {
@@ -72,9 +81,10 @@ public final class PeerClocks {
    * @param startNanos the start of the request, from {@link #now}
    * @param peerMillis the peer's wall clock, in milliseconds since 1970
    * @param jumpMillis the peer's wall clock minus the time that the peer uses
+   * @param isConfirmed whether a majority has confirmed that time
    */
   public synchronized void addSample(
-      String peer, long startNanos, long peerMillis, long jumpMillis) {
+      NodeId peer, long startNanos, long peerMillis, long jumpMillis, boolean isConfirmed) {
     long atNanos = now();
     double tripSeconds = Math.max(0, atNanos - startNanos) / NANOS;
     double offset = peerMillis + tripSeconds / 2 * MILLIS - atNanos / NANOS_PER_MILLI;
@@ -82,11 +92,11 @@ public final class PeerClocks {
     removeExpired(atNanos);
     if (samples.size() >= MAX_PEERS && !samples.containsKey(peer)) return;
     Deque<Sample> last = samples.computeIfAbsent(peer, any -> new ArrayDeque<>());
-    last.addLast(new Sample(atNanos, offset, tripSeconds / 2, jumpMillis));
+    last.addLast(new Sample(atNanos, offset, tripSeconds / 2, jumpMillis, isConfirmed));
     if (last.size() > SAMPLES_PER_PEER) last.removeFirst();
   }
 
-  /** The clock difference of each peer with a sample from the last minute. */
+  /** The clock difference of each peer with a recent sample. */
   public synchronized List<MetricSample> samples() {
     long atNanos = now();
     double own = wallMillis.getAsLong() - atNanos / NANOS_PER_MILLI;
@@ -98,21 +108,24 @@ public final class PeerClocks {
                 .ifPresent(
                     it -> {
                       double ahead = (it.offsetMillis() - own) / MILLIS;
-                      all.add(new MetricSample(Metric.CLOCK_SKEW_SECONDS, peer, ahead));
+                      all.add(new MetricSample(Metric.CLOCK_SKEW_SECONDS, peer.value(), ahead));
                       all.add(
                           new MetricSample(
-                              Metric.CLOCK_UNCERTAINTY_SECONDS, peer, it.errorSeconds()));
+                              Metric.CLOCK_UNCERTAINTY_SECONDS, peer.value(), it.errorSeconds()));
                     }));
     return all;
   }
 
-  /** The last sample of each peer from the last minute. */
+  /** The last sample of each peer, if it is recent. */
   public synchronized List<PeerClock> latest() {
     removeExpired(now());
-    return samples.values().stream()
-        .map(Deque::getLast)
-        .map(it -> new PeerClock(Math.round(it.offsetMillis()), it.jumpMillis()))
+    return samples.entrySet().stream()
+        .map(it -> clockOf(it.getKey(), it.getValue().getLast()))
         .toList();
+  }
+
+  private static PeerClock clockOf(NodeId peer, Sample it) {
+    return new PeerClock(peer, Math.round(it.offsetMillis()), it.jumpMillis(), it.isConfirmed());
   }
 
   private static Optional<Sample> best(Deque<Sample> last) {
@@ -120,11 +133,8 @@ public final class PeerClocks {
   }
 
   private void removeExpired(long nowNanos) {
-    samples.values().forEach(last -> last.removeIf(it -> isExpired(it, nowNanos)));
+    long maxAgeNanos = Math.max(MAX_AGE_NANOS, samples.size() * AGE_PER_PEER_NANOS);
+    samples.values().forEach(last -> last.removeIf(it -> nowNanos - it.atNanos() >= maxAgeNanos));
     samples.values().removeIf(Deque::isEmpty);
-  }
-
-  private static boolean isExpired(Sample sample, long nowNanos) {
-    return nowNanos - sample.atNanos() >= MAX_AGE_NANOS;
   }
 }

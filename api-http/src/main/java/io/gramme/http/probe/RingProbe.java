@@ -39,7 +39,13 @@ public record RingProbe(HttpPeerProbe http, PeerClocks clocks, PeerVersions vers
   private void update(NodeId peer, long startNanos, NodeSelf self) {
     self.clockMillis()
         .ifPresent(
-            millis -> clocks.addSample(peer.value(), startNanos, millis, self.clockJumpMillis()));
+            millis ->
+                clocks.addSample(
+                    peer,
+                    startNanos,
+                    millis,
+                    self.clockJumpMillis(),
+                    self.clockConfirmed().orElse(false)));
     versions.check(peer, self);
   }
 

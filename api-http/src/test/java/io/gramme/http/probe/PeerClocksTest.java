@@ -3,6 +3,7 @@ package io.gramme.http.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.gramme.core.model.NodeId;
 import io.gramme.platform.stats.Metric;
 import io.gramme.service.metrics.MetricSample;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +25,7 @@ class PeerClocksTest {
     long asked = clocks.now();
     long theirs = millis.addAndGet(tripMillis / 2) + aheadMillis;
     millis.addAndGet(tripMillis - tripMillis / 2);
-    clocks.addSample(peer, asked, theirs, 0);
+    clocks.addSample(new NodeId(peer), asked, theirs, 0, false);
   }
 
   private double value(Metric metric, String peer) {
@@ -66,6 +67,12 @@ class PeerClocksTest {
     assertThat(clocks.samples()).hasSize(2);
     millis.addAndGet(1_000);
     assertThat(clocks.samples()).isEmpty();
+  }
+
+  @Test
+  void keepsSamplesOfAllPeersWhenLargeRingProbesInTurn() {
+    for (int i = 0; i < 999; i++) addSample("n" + i, 0, 250);
+    assertThat(clocks.latest()).hasSize(999);
   }
 
   @Test

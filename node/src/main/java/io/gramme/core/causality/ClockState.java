@@ -1,8 +1,6 @@
 package io.gramme.core.causality;
 
-import java.util.List;
 import java.util.OptionalLong;
-import java.util.function.ToLongFunction;
 
 /**
  * The relation between a node's time and the uptime of its process. All numbers are milliseconds.
@@ -33,40 +31,36 @@ record ClockState(
    */
   static final long MAX_STEP = 1_000;
 
-  /**
-   * The constants of the decision.
-   *
-   * @param maxDrift largest difference between the clocks of two nodes
-   * @param jumpTimeout time after which a jump is accepted if most clocks do not contradict it
-   */
-  record Limits(long maxDrift, long jumpTimeout) {}
-
   /** What speaks for the time of a node. */
   enum Support {
     /** Nothing but the clock of a machine, which may have been wrong at its start. */
     NONE,
-    /** The node has used the time without opposition, or has no data yet. */
+    /** The same, but the node has no data yet and has met no member. */
+    NEW,
+    /** The node has used the time without opposition. */
     OWN,
-    /** Other nodes have had the same time, and it has not stepped since. */
+    /** A majority has had the same time, here or at a peer, and it has not stepped since. */
     PEERS
   }
 
-  /** What the other nodes say about the time of a node. */
+  /** What the other members say about the time of a node. */
   enum Verdict {
-    /** No node has responded recently. */
-    ALONE,
-    ACCEPTED,
-    /** Most responding nodes use another time, which may be the right one. */
+    /** Too few members have responded with this time recently. */
+    UNCONFIRMED,
+    /** A majority of the members has this time. */
+    CONFIRMED,
+    /** Most responding members use another time, which may be the right one. */
     OPPOSED
   }
 
   /** The state before the first comparison. */
   static ClockState start(
       long offset, long wallOffset, long up, boolean isProven, Support support) {
-    return new ClockState(offset, wallOffset, up, isProven, false, support, Verdict.ALONE, offset);
+    return new ClockState(
+        offset, wallOffset, up, isProven, false, support, Verdict.UNCONFIRMED, offset);
   }
 
-  /** The state with another earliest time, which holds until a peer responds. */
+  /** The state with another earliest time, which holds until a majority responds. */
   ClockState notBefore(long earliest) {
     return new ClockState(
         offset, wallOffset, since, isProven, isContradicted, support, verdict, earliest);
@@ -103,23 +97,23 @@ record ClockState(
    *
    * @param wallNow offset of the machine's clock
    * @param up uptime of the process
-   * @param peers clocks of the nodes that responded recently
-   * @param isOnlyMember whether the ring has no other member that could confirm a clock
+   * @param jumpTimeout time after which a jump is accepted if most members have it
    */
-  ClockState check(
-      long wallNow, long up, List<PeerClock> peers, boolean isOnlyMember, Limits limits) {
-    Votes votes = new Votes(peers, limits.maxDrift());
+  ClockState check(long wallNow, long up, ClockVotes votes, long jumpTimeout) {
     boolean isAgainst = votes.areAgainst(PeerClock::wallOffsetMillis, wallNow);
     long from = isUnchanged(wallNow) && !isAgainst ? since : up;
-    boolean hasLasted = up - from >= limits.jumpTimeout();
+    boolean hasLasted = up - from >= jumpTimeout;
     // The silence of the other members confirms nothing.
-    boolean isBelieved = hasLasted && (isOnlyMember || !peers.isEmpty());
+    boolean isBelieved = hasLasted && votes.confirm(PeerClock::wallOffsetMillis, wallNow);
     // Of two times without any support, the earlier one ends nothing too early, and the one that
     // has lasted is more probable.
     boolean isCorrected =
-        support == Support.NONE && peers.isEmpty() && (hasLasted || !isProven && wallNow < offset);
+        support == Support.NONE
+            && (votes.peers().isEmpty() || !votes.includeMajority())
+            && (hasLasted || !isProven && wallNow < offset);
     long next = isBelieved || isCorrected ? wallNow : followed(wallNow, votes);
-    boolean isOwn = support == Support.NONE ? isBelieved : jump(next) != 0;
+    boolean isOwn =
+        support == Support.NONE || support == Support.NEW ? isBelieved : jump(next) != 0;
     return new ClockState(
             next,
             wallNow,
@@ -129,26 +123,40 @@ record ClockState(
             isOwn ? Support.OWN : support,
             verdict,
             earliestOffset)
-        .judged(peers, limits);
+        .judged(votes);
+  }
+
+  /** Whether the time may be wrong, in a ring of several members. */
+  boolean isDisputed() {
+    return verdict == Verdict.OPPOSED || support == Support.NONE;
+  }
+
+  /** The state with the verdict of the other members on the same time. */
+  ClockState judged(ClockVotes votes) {
+    ClockState next =
+        votes.peers().isEmpty()
+            ? with(support, Verdict.UNCONFIRMED)
+            : judgedByPeers(votes.tolerating(MAX_STEP));
+    if (!next.isDisputed()) return next.notBefore(offset);
+    // All clocks of a minority can be ahead.
+    return votes.includeRightTime()
+        ? next.notBefore(votes.earliest().orElse(earliestOffset))
+        : next;
   }
 
   /**
-   * The state with the verdict of the other nodes on the same time. A time that peers have
-   * confirmed holds against slower ones. It does not against faster ones: a frozen machine counts
-   * too little time.
+   * A time that a majority has confirmed holds against slower ones. It does not against faster
+   * ones: a frozen machine counts too little time.
    */
-  ClockState judged(List<PeerClock> peers, Limits limits) {
-    if (peers.isEmpty()) return with(support, Verdict.ALONE);
-    Votes votes = new Votes(peers, Math.max(MAX_STEP, limits.maxDrift()));
-    return judged(votes).notBefore(votes.earliest());
-  }
-
-  private ClockState judged(Votes votes) {
-    if (!votes.areAgainst(PeerClock::steadyOffsetMillis, offset))
-      return with(Support.PEERS, Verdict.ACCEPTED);
-    return support == Support.PEERS
-        ? with(support, votes.hasLaterThan(offset) ? Verdict.OPPOSED : Verdict.ACCEPTED)
-        : with(Support.NONE, Verdict.OPPOSED);
+  private ClockState judgedByPeers(ClockVotes votes) {
+    if (votes.confirm(PeerClock::steadyOffsetMillis, offset))
+      return with(Support.PEERS, Verdict.CONFIRMED);
+    if (votes.areAgainst(PeerClock::steadyOffsetMillis, offset))
+      return support == Support.PEERS
+          ? with(support, votes.haveLaterThan(offset) ? Verdict.OPPOSED : Verdict.UNCONFIRMED)
+          : with(Support.NONE, Verdict.OPPOSED);
+    if (votes.haveWitnessFor(offset)) return with(Support.PEERS, Verdict.UNCONFIRMED);
+    return with(support == Support.NEW ? Support.NONE : support, Verdict.UNCONFIRMED);
   }
 
   private ClockState with(Support next, Verdict now) {
@@ -156,50 +164,14 @@ record ClockState(
         offset, wallOffset, since, isProven, isContradicted, next, now, earliestOffset);
   }
 
-  /** The time of most nodes. Without a majority, this node's time continues. */
-  private long followed(long wallNow, Votes votes) {
+  /** The time of most members. Without a majority, this node's time continues. */
+  private long followed(long wallNow, ClockVotes votes) {
     OptionalLong ring = votes.majority();
     if (ring.isPresent() && !votes.isNear(ring.getAsLong(), wallNow))
       return votes.isNear(ring.getAsLong(), offset) ? offset : ring.getAsLong();
-    boolean isFollowed = jump(wallNow) == 0 || votes.areFor(PeerClock::steadyOffsetMillis, wallNow);
-    return isFollowed ? wallNow : offset;
-  }
-
-  /** The clocks of the other nodes. */
-  private record Votes(List<PeerClock> peers, long maxDrift) {
-
-    boolean isNear(long one, long other) {
-      return Math.abs(one - other) <= maxDrift;
-    }
-
-    private long near(ToLongFunction<PeerClock> offset, long wanted) {
-      return peers.stream().filter(it -> isNear(offset.applyAsLong(it), wanted)).count();
-    }
-
-    long earliest() {
-      return peers.stream().mapToLong(PeerClock::steadyOffsetMillis).min().orElseThrow();
-    }
-
-    boolean hasLaterThan(long offset) {
-      return peers.stream().anyMatch(it -> it.steadyOffsetMillis() - offset > maxDrift);
-    }
-
-    boolean areFor(ToLongFunction<PeerClock> offset, long wanted) {
-      return 2 * near(offset, wanted) > peers.size();
-    }
-
-    boolean areAgainst(ToLongFunction<PeerClock> offset, long wanted) {
-      return 2 * near(offset, wanted) < peers.size();
-    }
-
-    /** The time of the other nodes that form a majority of all nodes, including this one. */
-    OptionalLong majority() {
-      if (peers.isEmpty()) return OptionalLong.empty();
-      long[] all = peers.stream().mapToLong(PeerClock::steadyOffsetMillis).sorted().toArray();
-      long median = all[all.length / 2];
-      return 2 * near(PeerClock::steadyOffsetMillis, median) > peers.size() + 1
-          ? OptionalLong.of(median)
-          : OptionalLong.empty();
-    }
+    boolean isShared =
+        votes.areFor(PeerClock::steadyOffsetMillis, wallNow)
+            && votes.confirm(PeerClock::steadyOffsetMillis, wallNow);
+    return jump(wallNow) == 0 || isShared ? wallNow : offset;
   }
 }

@@ -2,10 +2,12 @@ package io.gramme.core.causality;
 
 import io.gramme.core.causality.ClockState.Support;
 import io.gramme.core.causality.ClockState.Verdict;
+import io.gramme.core.model.NodeId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -13,9 +15,10 @@ import java.util.function.Supplier;
 /**
  * The time of a node. It determines when values expire, the order of writes, and deadlines. It
  * follows the machine's clock unless that clock jumps. After a jump it continues as before, until
- * the other nodes confirm the jump. If their clocks do not contradict it, the timeout suffices. A
- * node whose clock is wrong uses the time of most other nodes. Without such a majority, its time is
- * disputed. No timeout confirms the clock of a member that is alone, unless it is the only one.
+ * the other members confirm the jump: at once if most of them use the new time, and after the
+ * timeout if only their machines show it. A node whose clock is wrong uses the time of a majority
+ * of the members. After the start of a machine, its time is disputed until such a majority confirms
+ * it. No timeout confirms the clocks of a minority.
  *
  * <p>Thread-safe.
  */
@@ -83,22 +86,26 @@ public final class SteadyClock implements NodeTime {
 
   private final Sources sources;
   private final Memory memory;
-  private final ClockState.Limits limits;
+  private final long maxDriftMillis;
+  private final long jumpTimeoutMillis;
   private final AtomicReference<ClockState> state;
-  private volatile boolean isOnlyMember;
+
+  /** Empty until the node knows its ring. */
+  private volatile Optional<Set<NodeId>> otherMembers = Optional.empty();
+
   private OptionalLong sleep;
   private long reportedJump;
   private long rememberAt;
 
   /**
    * @param maxDriftMillis largest difference between the clocks of two nodes
-   * @param jumpTimeoutMillis time after which a jump is accepted if most clocks do not contradict
-   *     it
+   * @param jumpTimeoutMillis time after which a jump is accepted if most members have it
    */
   public SteadyClock(Sources sources, Memory memory, long maxDriftMillis, long jumpTimeoutMillis) {
     this.sources = sources;
     this.memory = memory;
-    this.limits = new ClockState.Limits(maxDriftMillis, jumpTimeoutMillis);
+    this.maxDriftMillis = maxDriftMillis;
+    this.jumpTimeoutMillis = jumpTimeoutMillis;
     Reading now = read();
     this.sleep = sleep(now);
     this.rememberAt = now.up();
@@ -112,8 +119,8 @@ public final class SteadyClock implements NodeTime {
     if (stored.isPresent() && sleep.isPresent())
       return ClockState.start(
           stored.getAsLong() + sleep.getAsLong(), now.offset(), now.up(), true, Support.OWN);
-    boolean isOld = sleep.isPresent() && sleep.getAsLong() + now.up() >= limits.jumpTimeout();
-    Support support = memory.isNew() ? Support.OWN : Support.NONE;
+    boolean isOld = sleep.isPresent() && sleep.getAsLong() + now.up() >= jumpTimeoutMillis;
+    Support support = memory.isNew() ? Support.NEW : Support.NONE;
     return ClockState.start(now.offset(), now.offset(), now.up(), isOld || memory.isNew(), support);
   }
 
@@ -139,7 +146,7 @@ public final class SteadyClock implements NodeTime {
     boolean isNew = !known.isUnchanged(now.offset());
     long unconfirmedMillis = isNew ? 0 : now.up() - known.since();
     boolean isSettled = !isNew && known.isContradicted();
-    return isSettled || lifetimeMillis < limits.jumpTimeout() - unconfirmedMillis
+    return isSettled || lifetimeMillis < jumpTimeoutMillis - unconfirmedMillis
         ? steady
         : Math.max(steady, now.wall());
   }
@@ -152,21 +159,24 @@ public final class SteadyClock implements NodeTime {
   public long expiryAt(long clientMillis) {
     long jump = jumpMillis();
     boolean isAtRisk =
-        jump < 0
-            && !state.get().isContradicted()
-            && clientMillis < getAsLong() + limits.jumpTimeout();
+        jump < 0 && !state.get().isContradicted() && clientMillis < getAsLong() + jumpTimeoutMillis;
     return isAtRisk ? clientMillis - jump : clientMillis;
   }
 
   @Override
   public boolean isDisputed() {
+    return state.get().isDisputed() && !isOnlyMember();
+  }
+
+  /** Whether a majority of the members has confirmed the time, so that it can confirm a peer's. */
+  public boolean isConfirmed() {
     ClockState known = state.get();
-    return !isOnlyMember && (known.verdict() == Verdict.OPPOSED || known.support() == Support.NONE);
+    return known.support() == Support.PEERS && !known.isDisputed();
   }
 
   /**
-   * While the time is disputed, this is the earliest time of this node and its peers. A node that
-   * has met none continues from the last undisputed time before its start.
+   * While the time is disputed, this is the earliest time of this node and its peers. Until a
+   * majority responds, it continues from the last undisputed time, also from before a start.
    */
   @Override
   public long earliestMillis() {
@@ -176,14 +186,29 @@ public final class SteadyClock implements NodeTime {
         : own;
   }
 
-  /** The only member of a ring has no better time than its own. */
-  public void onMembers(int count) {
-    isOnlyMember = count == 1;
+  /** Sets the members of the ring apart from this node. Only their clocks count. */
+  public void onOtherMembers(Set<NodeId> others) {
+    otherMembers = Optional.of(Set.copyOf(others));
+    onPeersChanged();
   }
 
   /** Judges the time before requests use a new peer. Unlike {@link #check}, it never blocks. */
   public void onPeersChanged() {
-    state.updateAndGet(known -> known.judged(sources.peers().get(), limits));
+    state.updateAndGet(known -> known.judged(votes()));
+  }
+
+  /** The only member of a ring has no better time than its own. */
+  private boolean isOnlyMember() {
+    return otherMembers.filter(Set::isEmpty).isPresent();
+  }
+
+  /** Without a ring, no clocks are a majority. */
+  private ClockVotes votes() {
+    Optional<Set<NodeId>> others = otherMembers;
+    if (others.isEmpty()) return new ClockVotes(List.of(), Integer.MAX_VALUE, maxDriftMillis);
+    List<PeerClock> peers =
+        sources.peers().get().stream().filter(it -> others.get().contains(it.node())).toList();
+    return new ClockVotes(peers, others.get().size() + 1, maxDriftMillis);
   }
 
   /** The difference between the machine's clock and this one; 0 without a jump. */
@@ -210,13 +235,14 @@ public final class SteadyClock implements NodeTime {
     return removal() != Removal.USUAL;
   }
 
-  /** An expired value wins each merge, so a member that is alone leaves the removal for later. */
+  /**
+   * An expired value wins each merge, so a minority of the members leaves the removal for later.
+   */
   public Removal removal() {
     ClockState known = state.get();
-    if (!isOnlyMember && known.verdict() == Verdict.ALONE) return Removal.PAUSED;
+    if (!isOnlyMember() && known.verdict() != Verdict.CONFIRMED) return Removal.PAUSED;
     long jump = jumpMillis();
-    if (jump > 0 || !known.isProven() || known.isContradicted() || isDisputed())
-      return Removal.PAUSED;
+    if (jump > 0 || !known.isProven() || known.isContradicted()) return Removal.PAUSED;
     return jump == 0 ? Removal.USUAL : Removal.URGENT;
   }
 
@@ -234,9 +260,9 @@ public final class SteadyClock implements NodeTime {
         state.updateAndGet(
             known ->
                 (slept > ClockState.MAX_STEP ? known.slept(slept) : known)
-                    .check(now.offset(), now.up(), sources.peers().get(), isOnlyMember, limits));
+                    .check(now.offset(), now.up(), votes(), jumpTimeoutMillis));
     // The next process trusts the stored time.
-    if (!isDisputed()) {
+    if (!isDisputed() && (otherMembers.isPresent() || after.support() != Support.NEW)) {
       all.ifPresent(asleep -> store(after.offset() - asleep));
       remember(now.up(), after.offset());
     }

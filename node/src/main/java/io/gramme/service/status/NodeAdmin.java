@@ -372,6 +372,7 @@ public final class NodeAdmin implements Admin {
         view.tls().map(tls -> tls.report().document()),
         Optional.of(System.currentTimeMillis()),
         view.time().jumpMillis(),
+        Optional.of(view.time().isConfirmed()),
         Optional.empty(),
         Optional.of(view.reports().protobufPort().number()),
         Optional.empty());

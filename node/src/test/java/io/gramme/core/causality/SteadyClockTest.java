@@ -3,11 +3,16 @@ package io.gramme.core.causality;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.core.causality.SteadyClock.Removal;
+import io.gramme.core.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes on machines whose clocks jump, stop, or are wrong from the start. */
@@ -21,6 +26,9 @@ class SteadyClockTest {
 
   private final List<Node> nodes = new ArrayList<>();
   private long trueMillis = EPOCH;
+
+  /** The size of the ring, if it has more members than have started. */
+  private int members;
 
   /** The content of the data directory. */
   private static final class Stored implements SteadyClock.Memory {
@@ -70,6 +78,7 @@ class SteadyClockTest {
   /** A node that receives the clocks of all others. */
   private final class Node {
 
+    private final NodeId id;
     private final Stored stored;
     private final SteadyClock clock;
     private final long began = trueMillis;
@@ -81,6 +90,17 @@ class SteadyClockTest {
     }
 
     private Node(long wrongMillis, Stored stored) {
+      this(
+          wrongMillis,
+          stored,
+          ids(nodes.size() + 1).stream()
+              .filter(it -> nodes.stream().noneMatch(node -> node.id.equals(it)))
+              .findFirst()
+              .orElseThrow());
+    }
+
+    private Node(long wrongMillis, Stored stored, NodeId id) {
+      this.id = id;
       this.wrongMillis = wrongMillis;
       this.stored = stored;
       clock =
@@ -91,7 +111,19 @@ class SteadyClockTest {
               10 * SECOND,
               TIMEOUT);
       nodes.add(this);
-      nodes.forEach(node -> node.clock.onMembers(nodes.size()));
+      nodes.forEach(node -> node.onMembers(Math.max(members, nodes.size())));
+    }
+
+    private void onMembers(int count) {
+      Set<NodeId> others =
+          ids(count).stream().filter(it -> !it.equals(id)).collect(Collectors.toSet());
+      clock.onOtherMembers(others);
+    }
+
+    /** The node after a restart of its machine. */
+    private Node rebooted(long nextWrongMillis) {
+      nodes.remove(this);
+      return new Node(nextWrongMillis, stored.rebooted(), id);
     }
 
     private long wall() {
@@ -105,7 +137,13 @@ class SteadyClockTest {
     private List<PeerClock> others() {
       return nodes.stream()
           .filter(node -> node != this)
-          .map(node -> new PeerClock(node.wall() - up(), node.clock.jumpMillis()))
+          .map(
+              node ->
+                  new PeerClock(
+                      node.id,
+                      node.wall() - up(),
+                      node.clock.jumpMillis(),
+                      node.clock.isConfirmed()))
           .toList();
     }
 
@@ -113,6 +151,19 @@ class SteadyClockTest {
     private long error() {
       return clock.getAsLong() - trueMillis;
     }
+  }
+
+  private static List<NodeId> ids(int count) {
+    return IntStream.range(0, count).mapToObj(it -> new NodeId("n" + it)).toList();
+  }
+
+  /** A ring whose members have run together. The list of the nodes then has only the first ones. */
+  private List<Node> ringOf(int count, int reachable) {
+    members = count;
+    List<Node> all = IntStream.range(0, count).mapToObj(it -> new Node(0)).toList();
+    pass(TIMEOUT);
+    nodes.retainAll(all.subList(0, reachable));
+    return all;
   }
 
   private void pass(long millis) {
@@ -269,11 +320,10 @@ class SteadyClockTest {
   @ParameterizedTest
   @ValueSource(longs = {2 * HOUR, -2 * HOUR})
   void disputesWrongStartUntilMajorityHasTime(long wrong) {
-    Node ann = new Node(0);
-    Node cat = new Node(0);
-    pass(TIMEOUT);
-    nodes.remove(cat);
-    Node bob = new Node(wrong, new Stored(false));
+    List<Node> ring = ringOf(3, 2);
+    Node ann = ring.get(0);
+    Node cat = ring.get(2);
+    Node bob = ring.get(1).rebooted(wrong);
     assertThat(bob.clock.removal()).as("before the first probe").isEqualTo(Removal.PAUSED);
     pass(HOUR);
     assertThat(bob.clock.isDisputed()).isTrue();
@@ -293,13 +343,13 @@ class SteadyClockTest {
   void confirmsStartOnlyByPeer() {
     Node ann = new Node(0, new Stored(false));
     assertThat(ann.clock.isDisputed()).as("as the only member").isFalse();
-    ann.clock.onMembers(3);
+    ann.onMembers(3);
     pass(2 * TIMEOUT);
     assertThat(ann.clock.isDisputed()).isTrue();
     assertThat(ann.clock.removal()).isEqualTo(Removal.PAUSED);
     assertThat(ann.stored.offset).as("the time for the next process").isEmpty();
+    members = 3;
     Node bob = new Node(0, new Stored(false));
-    bob.clock.onPeersChanged();
     assertThat(bob.clock.isDisputed()).isFalse();
   }
 
@@ -324,7 +374,7 @@ class SteadyClockTest {
   @Test
   void followsCorrectionOfLonelyStartAfterTimeoutButStaysDisputed() {
     Node ann = new Node(-2 * HOUR, new Stored(false));
-    ann.clock.onMembers(3);
+    ann.onMembers(3);
     ann.wrongMillis = 0;
     pass(TIMEOUT + SECOND);
     assertThat(ann.error()).isZero();
@@ -339,14 +389,92 @@ class SteadyClockTest {
     long stoppedMillis = trueMillis;
     nodes.clear();
     pass(MINUTE);
-    Node again = new Node(2 * HOUR, bob.stored.rebooted());
-    again.clock.onMembers(3);
+    members = 3;
+    Node again = bob.rebooted(2 * HOUR);
     pass(HOUR);
     assertThat(again.clock.earliestMillis()).as("alone").isEqualTo(stoppedMillis + HOUR);
     nodes.add(ann);
+    ann.onMembers(3);
     pass(SECOND);
     assertThat(nodes).allMatch(it -> it.clock.isDisputed());
     assertThat(nodes).allMatch(it -> it.clock.earliestMillis() == trueMillis);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 7200000", "5, -7200000", "4, 7200000"})
+  void disputesTimeOfZoneThatStartsWithoutTheOthers(int count, long wrong) {
+    List<Node> ring = ringOf(count, 2);
+    List<Node> zone = List.of(ring.get(0).rebooted(wrong), ring.get(1).rebooted(wrong));
+    pass(HOUR);
+    for (Node node : zone) {
+      assertThat(node.clock.isDisputed()).isTrue();
+      assertThat(node.clock.removal()).isEqualTo(Removal.PAUSED);
+      assertThat(node.clock.earliestMillis()).isLessThanOrEqualTo(trueMillis);
+      assertThat(node.stored.offset).as("the time for the next process").isEmpty();
+      node.wrongMillis = 0;
+    }
+    nodes.addAll(ring.subList(2, count));
+    pass(2 * SECOND);
+    assertRight();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {2 * HOUR, -2 * HOUR})
+  void keepsRightTimeBesideWrongMinority(long wrong) {
+    List<Node> ring = ringOf(5, 3);
+    ring.get(0).rebooted(wrong);
+    ring.get(1).rebooted(wrong);
+    pass(HOUR);
+    assertThat(ring.get(2).error()).isZero();
+    Node again = ring.get(2).rebooted(0);
+    pass(HOUR);
+    assertThat(again.error()).as("after its own start").isZero();
+    assertThat(nodes).allMatch(it -> it.clock.isDisputed());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {2 * HOUR, -2 * HOUR, 0})
+  void keepsTimeAndRemovesNothingWhileZoneIsCutOff(long jump) {
+    ringOf(5, 2);
+    nodes.forEach(node -> node.wrongMillis = jump);
+    pass(2 * TIMEOUT);
+    for (Node node : nodes) {
+      assertThat(node.error()).isZero();
+      assertThat(node.clock.isDisputed()).isFalse();
+      assertThat(node.clock.removal()).isEqualTo(Removal.PAUSED);
+    }
+  }
+
+  @Test
+  void confirmsStartByMajorityWhileOthersAreDown() {
+    List<Node> ring = ringOf(5, 0);
+    ring.subList(0, 3).forEach(node -> node.rebooted(0));
+    pass(SECOND);
+    assertRight();
+  }
+
+  @Test
+  void confirmsStartByConfirmedPeerWhileMostMembersAreDown() {
+    List<Node> ring = ringOf(5, 2);
+    assertThat(ring.get(0).rebooted(0).clock.isDisputed()).isFalse();
+    assertThat(ring.get(1).rebooted(0).clock.isDisputed()).isFalse();
+  }
+
+  @Test
+  void disputesTimeOfEmptyNodeInWrongZone() {
+    List<Node> ring = ringOf(5, 1);
+    ring.get(0).rebooted(2 * HOUR);
+    Node empty = new Node(2 * HOUR);
+    pass(MINUTE);
+    assertThat(empty.clock.isDisputed()).isTrue();
+  }
+
+  @Test
+  void ignoresClocksOfNodesOutsideRing() {
+    Node ann = ringOf(3, 1).get(0).rebooted(2 * HOUR);
+    new Node(2 * HOUR, new Stored(true), new NodeId("guest"));
+    pass(MINUTE);
+    assertThat(ann.clock.isDisputed()).isTrue();
   }
 
   @Test
