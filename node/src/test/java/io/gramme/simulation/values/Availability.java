@@ -41,9 +41,13 @@ final class Availability {
     this.disturbances = world.disturbances;
   }
 
-  /** Whether a write that arrives now must succeed if no fault follows. */
-  boolean mustAccept(Item item, Machine asked) {
-    boolean isQuiet = world.now() >= disturbances.lastChangeMillis() + NOTICED_MILLIS;
+  /**
+   * Whether a write that arrives now must succeed if no fault follows.
+   *
+   * @param lastChangeMillis when a fault that concerns the write last began or ended
+   */
+  boolean mustAccept(Item item, Machine asked, long lastChangeMillis) {
+    boolean isQuiet = world.now() >= lastChangeMillis + NOTICED_MILLIS;
     // Limit "No fallbacks".
     boolean isPromised = !item.settings().isStrict() && world.scenario.hasRoomForHints();
     boolean mustAccept =
@@ -51,18 +55,6 @@ final class Availability {
     if (mustAccept)
       cluster.count(item, 1, ValueEvent.REQUIRED_WRITES, ValueEvent.REQUIRED_WRITES_DURING_MOVES);
     return mustAccept;
-  }
-
-  /**
-   * A write was rejected or not answered.
-   *
-   * @param wasRequired whether it had to succeed when it arrived
-   * @param sinceMillis time of its arrival
-   */
-  void onRefused(Item item, boolean wasRequired, long sinceMillis, String what) {
-    if (wasRequired && disturbances.lastChangeMillis() <= sinceMillis)
-      throw new ViolationException(
-          item.key(), "I3: a write fails although W nodes are reachable: " + what);
   }
 
   /**
@@ -97,7 +89,12 @@ final class Availability {
         && ring.participants().stream().allMatch(it -> world.members.get(it).isAwake());
   }
 
-  /** A read was rejected. The parameters are those of {@link #onRefused}. */
+  /**
+   * A read was rejected.
+   *
+   * @param wasRequired whether it had to succeed when it arrived
+   * @param sinceMillis time of its arrival
+   */
   void onReadRefused(Item item, boolean wasRequired, long sinceMillis, Refusal why) {
     if (why instanceof Refusal.RingChanged) world.count(ValueEvent.FENCED_READS, 1);
     // Limits "Outdated rings" and "Unverified replicas".
@@ -154,7 +151,7 @@ final class Availability {
         && replica.store(partition).indexState() == IndexState.COMPLETE;
   }
 
-  /** A query has failed. The parameters are those of {@link #onRefused}. */
+  /** A query has failed. The parameters are those of {@link #onReadRefused}. */
   void onQueryRefused(Item item, boolean wasRequired, long sinceMillis, String why) {
     // Limit "Unverified replicas" also covers an index that is being built.
     if (wasRequired && isUnharmedSince(sinceMillis) && lastDeclarationMillis < sinceMillis)

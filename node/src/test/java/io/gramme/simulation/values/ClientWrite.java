@@ -1,7 +1,6 @@
 package io.gramme.simulation.values;
 
 import io.gramme.core.causality.WriteIdentity;
-import io.gramme.core.ring.Ring;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.simulation.KeyValue;
@@ -36,16 +35,8 @@ final class ClientWrite {
   /** The attempt whose response the client waits for. */
   private Optional<Attempt> awaited = Optional.empty();
 
-  /**
-   * @param isRequired whether the write must succeed if no fault follows
-   */
   private record Attempt(
-      Machine machine,
-      Ring ring,
-      Content content,
-      WriteIdentity identity,
-      long sentMillis,
-      boolean isRequired) {}
+      Machine machine, Content content, WriteIdentity identity, long sentMillis) {}
 
   ClientWrite(
       Client client, Item item, Supplier<Content> contents, Client.Known known, Runnable onEnd) {
@@ -82,17 +73,21 @@ final class ClientWrite {
 
   private void send(Machine machine) {
     Duration queued = timeInBatch();
-    // Limit "Waiting in a batch"
-    boolean isRequired = queued.isZero() && cluster.availability.mustAccept(item, machine);
-    Attempt attempt =
-        new Attempt(machine, machine.ring(), content, identity, cluster.world.now(), isRequired);
+    Attempt attempt = new Attempt(machine, content, identity, cluster.world.now());
     awaited = Optional.of(attempt);
     client.note(item, "writes at", machine.id, identity.isNone() ? "" : identity);
     cluster.world.timeline.after(Client.SILENCE_MILLIS, () -> onSilence(attempt));
-    Runnable delivery =
-        () -> machine.deliver(process -> process.step(() -> receive(process, attempt, queued)));
-    if (queued.isZero()) delivery.run();
-    else cluster.world.timeline.after(queued.toMillis(), delivery);
+    if (queued.isZero()) deliver(attempt, queued);
+    else cluster.world.timeline.after(queued.toMillis(), () -> deliver(attempt, queued));
+  }
+
+  private void deliver(Attempt attempt, Duration queued) {
+    var promise = new WritePromise(cluster, item, attempt.machine(), attempt.identity());
+    if (promise.isRequired() && !queued.isZero())
+      cluster.world.count(ValueEvent.REQUIRED_WRITES_OF_BATCHES, 1);
+    attempt
+        .machine()
+        .deliver(process -> process.step(() -> receive(process, attempt, queued, promise)));
   }
 
   /**
@@ -105,7 +100,8 @@ final class ClientWrite {
     return Duration.ofMillis(isInBatch ? identity.nonce() % (2 * Client.SILENCE_MILLIS) : 0);
   }
 
-  private void receive(NodeProcess process, Attempt attempt, Duration queued) {
+  private void receive(
+      NodeProcess process, Attempt attempt, Duration queued, WritePromise promise) {
     Machine machine = process.machine;
     Content sent = attempt.content();
     if (clock.isEmpty()) record(sent, process, process.node.clock().time().earliestMillis());
@@ -116,6 +112,7 @@ final class ClientWrite {
             sent.payload(),
             cluster.writing(item, machine, attempt.identity(), queued),
             outcome -> {
+              promise.onOutcome(outcome);
               if (clock.isEmpty()) answered(sent, process);
               if (stopAwaiting(attempt)) onOutcome(attempt, outcome.asOf(machine.wallMillis()));
             });
@@ -129,7 +126,6 @@ final class ClientWrite {
 
   private void onSilence(Attempt attempt) {
     if (!stopAwaiting(attempt)) return;
-    cluster.availability.onRefused(item, attempt.isRequired(), attempt.sentMillis(), "no answer");
     mayHaveSucceeded = true;
     isIdentityFinal = true;
     retry();
@@ -154,11 +150,6 @@ final class ClientWrite {
     } else if (Availability.isOfTheClient(why)) {
       end();
     } else {
-      if (cluster.availability.isFenced(item, attempt.ring(), why))
-        cluster.world.count(ValueEvent.FENCED_WRITES, 1);
-      else
-        cluster.availability.onRefused(
-            item, attempt.isRequired(), attempt.sentMillis(), why.toString());
       mayHaveSucceeded |= !isUnperformed(why);
       isIdentityFinal |= mayHaveSucceeded || !(why instanceof Refusal.NotReady);
       retry();

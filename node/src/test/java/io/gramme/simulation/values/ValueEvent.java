@@ -6,6 +6,7 @@ public enum ValueEvent {
   ACKNOWLEDGED_WRITES,
   /** Writes that had to succeed, by I3. */
   REQUIRED_WRITES,
+  REQUIRED_WRITES_OF_BATCHES,
   /** Versions that are not the first of their request. */
   REPEATED_VERSIONS,
   DATA_TYPE_UPDATES,
