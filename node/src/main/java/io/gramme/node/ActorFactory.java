@@ -323,10 +323,15 @@ final class ActorFactory {
             dependencies.self(),
             probe(),
             this::report,
+            this::maxReplicas,
             node.wallMillis(),
             this::isJournalFull,
             dependencies.directory().syncMarks()::of,
             new RingKeeperListener(reports, guardian)));
+  }
+
+  private int maxReplicas() {
+    return dependencies.view().catalog().map(BucketCatalog::maxReplicas).orElse(1);
   }
 
   Behavior<RingGossip.Command> ringGossip(ActorRef<RingProtocol.Command> ring, ComparedDisk disk) {
@@ -495,6 +500,7 @@ final class ActorFactory {
             dependencies.settings().transfers(),
             () ->
                 dependencies.view().catalog().filter(BucketCatalog::hasConsistentTypes).isPresent(),
+            this::maxReplicas,
             (of, partition, mark) -> ring.tell(new RingProtocol.PublishMark(of, partition, mark)),
             reports::publishTransfers));
   }

@@ -44,6 +44,8 @@ class ClusterSimulationTest {
           Map.entry(PlantedFault.WIPED_REPLICA_IS_VERIFIED, 20),
           Map.entry(PlantedFault.FOLLOW_MACHINE_CLOCK, 2),
           Map.entry(PlantedFault.LONELY_MEMBER_TRUSTS_ITS_CLOCK, 7),
+          Map.entry(PlantedFault.MINORITY_CONFIRMS_ITS_CLOCKS, 4),
+          Map.entry(PlantedFault.NO_FENCE_OF_FURTHER_REPLICAS, 9),
           Map.entry(PlantedFault.OUTDATED_DISK_COUNTS, 28),
           Map.entry(PlantedFault.REPEAT_INCREMENTS, 17),
           Map.entry(PlantedFault.CHECK_DELETED_SIBLINGS_SEPARATELY, 68),

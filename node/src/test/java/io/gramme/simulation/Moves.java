@@ -46,7 +46,14 @@ final class Moves implements RunningTransfers.Ports<Moves.Transfer> {
             process.id(),
             settings.concurrentLimit(),
             () -> process.machine.catalog().hasConsistentTypes(),
+            this::maxReplicas,
             this);
+  }
+
+  private int maxReplicas() {
+    return process.world.has(PlantedFault.NO_FENCE_OF_FURTHER_REPLICAS)
+        ? process.world.scenario.replicas
+        : process.machine.catalog().maxReplicas();
   }
 
   void onRing(Ring ring) {
@@ -106,7 +113,7 @@ final class Moves implements RunningTransfers.Ports<Moves.Transfer> {
       this.move = new Directory.Move(of, partition);
       var request =
           new TransferRunner.Request(
-              partition, ring, settings, new ReplyTo<>(this::compare), enroller);
+              partition, ring, maxReplicas(), settings, new ReplyTo<>(this::compare), enroller);
       this.runner = new TransferRunner(host, this, request);
       Checkpoint first = process.world.scenario.fetchesRecords ? Checkpoint.START : AT_END;
       runner.begin(

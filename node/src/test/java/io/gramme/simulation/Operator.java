@@ -88,6 +88,7 @@ public final class Operator {
 
   /** Commits one or two changes, if every member runs and reports that the last has settled. */
   void changeMembers() {
+    if (world.wrongClocks.areSeveral()) return;
     commit(
         change -> {
           change.add();
@@ -111,7 +112,9 @@ public final class Operator {
     Change change = new Change(ring, author);
     staging.accept(change);
     var membership = new NewMembership(change.next, change.removed, change.successors);
-    Ring next = Ring.of(ring.version().next(author.id, 0, membership, ring.marks()));
+    int maxReplicas =
+        world.has(PlantedFault.NO_FENCE_OF_FURTHER_REPLICAS) ? 1 : author.catalog().maxReplicas();
+    Ring next = Ring.of(ring.version().next(author.id, 0, membership, ring.marks(), maxReplicas));
     for (Member member : change.next) {
       if (ring.isMember(member.id())) continue;
       Machine joining =

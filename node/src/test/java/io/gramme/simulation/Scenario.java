@@ -66,6 +66,9 @@ public final class Scenario {
   /** Whether the ring may have one member fewer than N. */
   public boolean shrinksBelowN;
 
+  /** Whether most buckets have strict quorums, and an {@code n_val} above the N of the ring. */
+  public boolean hasFurtherReplicas;
+
   /** Whether the nodes choose their coordinators as during an upgrade. */
   public boolean hasEarlierVersion;
 
@@ -149,6 +152,7 @@ public final class Scenario {
     fetchesRecords = seed % 2 == 0;
     keepsRemovedNodes = seed % 7 < 4;
     shrinksBelowN = seed % 5 == 0;
+    hasFurtherReplicas = seed % 13 < 2;
     hasEarlierVersion = seed % 11 == 0;
     pageBytes = seed % 4 == 0 ? 300 : 1 << 18;
   }
@@ -187,6 +191,7 @@ public final class Scenario {
   public Scenario planting(PlantedFault fault) {
     planted = fault;
     shrinksBelowN &= fault == PlantedFault.NONE;
+    hasFurtherReplicas &= fault == PlantedFault.NONE;
     if (fault != PlantedFault.NONE)
       keepsRemovedNodes = fault == PlantedFault.FORMER_MEMBER_PASSES_FENCE;
     return this;

@@ -249,18 +249,6 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
     return max;
   }
 
-  /**
-   * The types with more replicas than a limit, and the buckets that set such a number themselves.
-   */
-  public List<Scope> withMoreReplicasThan(int limit) {
-    Stream<Scope> buckets =
-        entries.keySet().stream()
-            .filter(scope -> !scope.isType() && valuesAt(scope).containsKey(REPLICAS));
-    return Stream.concat(types().stream().map(Scope::ofType), buckets)
-        .filter(scope -> replicas(scope) > limit)
-        .toList();
-  }
-
   /** Whether any bucket has more replicas in this catalog than in an earlier one. */
   public boolean asksForMoreReplicasThan(BucketCatalog before) {
     return raisedSince(before).findAny().isPresent();

@@ -99,8 +99,10 @@ final class Commits {
     }
     var own =
         RingGossip.PlanInputsReply.of(dependencies.self().id(), state, dependencies.report().get());
+    int fenced =
+        state.fencedReplicas(dependencies.self().id(), dependencies.maxReplicas().getAsInt());
     context.spawnAnonymous(
-        PlanBuilder.create(new PlanBuilder.Request(state, others, own, then, client)));
+        PlanBuilder.create(new PlanBuilder.Request(state, fenced, others, own, then, client)));
     return effects.none();
   }
 

@@ -39,6 +39,7 @@ final class PlanBuilder extends AbstractBehavior<PlanBuilder.Command> {
    * The input of a plan.
    *
    * @param state has a ring and the staged changes
+   * @param fencedReplicas see {@link RingState#fencedReplicas}
    * @param others the gossip actors of the other reachable nodes, members or joining
    * @param own the plan inputs of this node
    * @param then receives the plan and the nodes that have answered; must not block
@@ -46,6 +47,7 @@ final class PlanBuilder extends AbstractBehavior<PlanBuilder.Command> {
    */
   record Request(
       RingState state,
+      int fencedReplicas,
       List<ActorRef<RingGossip.Command>> others,
       CompletionStage<PlanInputsReply> own,
       BiConsumer<MembershipPlan, Set<NodeId>> then,
@@ -104,7 +106,7 @@ final class PlanBuilder extends AbstractBehavior<PlanBuilder.Command> {
               MembershipPlan.of(
                   state.ring().orElseThrow(),
                   state.staged().inOrder(),
-                  new PlanInputs(reports, rate)),
+                  new PlanInputs(reports, rate, request.fencedReplicas())),
               Set.copyOf(replies.keySet()));
     } catch (IllegalArgumentException e) {
       request.replyTo().tell(Refused.because(e.getMessage()));

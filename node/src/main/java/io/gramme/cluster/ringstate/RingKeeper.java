@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -98,6 +99,7 @@ public final class RingKeeper
    * @param self this node's description of itself
    * @param probe checks whether a node still answers at its earlier address
    * @param report returns the stored bytes and free space of this node
+   * @param maxReplicas returns the highest {@code n_val} of any bucket
    * @param wallMillis milliseconds since 1970
    * @param isDiskFull whether too little space is left for the journal
    * @param syncMarks returns the highest known sync mark of a data directory
@@ -106,6 +108,7 @@ public final class RingKeeper
       NodeDescriptor self,
       PeerProbe probe,
       Supplier<CompletionStage<StorageReport>> report,
+      IntSupplier maxReplicas,
       LongSupplier wallMillis,
       BooleanSupplier isDiskFull,
       ToLongFunction<String> syncMarks,

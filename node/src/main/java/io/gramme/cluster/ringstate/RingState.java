@@ -1,5 +1,6 @@
 package io.gramme.cluster.ringstate;
 
+import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingHistory;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The data about the ring that all its nodes share: ring versions, transfer marks, node addresses,
@@ -113,6 +115,19 @@ public final class RingState {
   /** The features of the nodes that have an address, as far as any node has asked them. */
   public MemberSupport support() {
     return support;
+  }
+
+  /**
+   * The number of replicas that the next change fences; at most N while a node of an earlier
+   * version could own a partition.
+   *
+   * @param maxReplicas the highest {@code n_val} of any bucket
+   */
+  int fencedReplicas(NodeId self, int maxReplicas) {
+    Set<NodeId> nodes = new TreeSet<>(addresses().entries().keySet());
+    nodes.addAll(ring().orElseThrow().participants());
+    nodes.remove(self);
+    return support().lacking(Feature.FURTHER_REPLICAS, nodes, false).isEmpty() ? maxReplicas : 1;
   }
 
   /**

@@ -57,6 +57,12 @@ public enum Feature {
   /** It stores nothing. Earlier versions would drop the message. */
   RANGES("ranges", 1, "reads of consecutive records, for export and empty"),
 
+  /**
+   * It stores an ordinary ring version, so the format stays. Earlier versions would start no
+   * transfer for a partition in which only further replicas change.
+   */
+  FURTHER_REPLICAS("further_replicas", 1, "fences for an n_val above the N of the ring"),
+
   /** Nodes do not name it. It follows from the reap mark in their answers to probes. */
   REAP_MARKS("reap_marks", 1, "marks that reveal outdated disks"),
   /** The only feature that depends on the settings of a node: it needs a certificate. */

@@ -32,7 +32,7 @@ public final class PreferenceListCache {
     this.originLists = new AtomicReferenceArray<>(origins.isEmpty() ? 0 : count);
     this.unitedLists = new AtomicReferenceArray<>(originLists.length());
     List<List<NodeId>> all = new ArrayList<>(count);
-    for (int p = 0; p < count; p++) all.add(moves(p) ? change(p).gaining() : List.of());
+    for (int p = 0; p < count; p++) all.add(moves(p) ? receiversOf(p) : List.of());
     this.gaining = List.copyOf(all);
   }
 
@@ -45,6 +45,18 @@ public final class PreferenceListCache {
     int n = version.replicas();
     return new ReplicaSetChange(
         before(partition).first(partition, n), target.first(partition, n), n, version.removed());
+  }
+
+  /** If only further replicas change, the owner runs their transfer. */
+  private List<NodeId> receiversOf(int partition) {
+    List<NodeId> first = change(partition).gaining();
+    return first.isEmpty() ? target.first(partition, 1) : first;
+  }
+
+  /** Whether the owner of a moving partition collects keys of other nodes. */
+  boolean ownerCollects(int partition) {
+    ReplicaSetChange change = change(partition);
+    return change.collects() || change.gaining().isEmpty();
   }
 
   List<NodeId> gaining(int partition) {

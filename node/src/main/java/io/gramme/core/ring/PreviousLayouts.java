@@ -58,7 +58,7 @@ public record PreviousLayouts(List<Layout> layouts, List<Integer> at) {
    *
    * @param layouts the layouts before the change
    * @param from the number of each partition's layout among {@code layouts}, counted from 0
-   * @param replicas N, for which the partitions are assigned
+   * @param replicas the highest number of replicas of any key, and at least N
    * @param removed nodes that no longer participate
    */
   static PreviousLayouts leading(

@@ -251,7 +251,7 @@ public final class Ring {
   /**
    * The nodes that must set {@link TransferMark#COMPLETE} before the partition settles, in the
    * order of the target; empty after that. An old replica can be among them, if its position
-   * improves or if it collects the keys of leaving nodes.
+   * improves or if it collects the keys of leaving nodes or for further replicas.
    */
   public List<NodeId> gaining(int partition) {
     return stage(partition) == Stage.SETTLED ? List.of() : base.lists().gaining(partition);
@@ -270,7 +270,7 @@ public final class Ring {
     int target = targetList(partition).indexOf(node);
     int origin = originList(partition).indexOf(node);
     boolean movesForward = origin < 0 || target < origin;
-    boolean collects = target == 0 && base.lists().change(partition).collects();
+    boolean collects = target == 0 && base.lists().ownerCollects(partition);
     int min = movesForward ? target + 1 : targetList(partition).size() + 1;
     return Optional.of(
         new ReplicaCountRange(min, collects || origin < 0 ? Integer.MAX_VALUE : origin));

@@ -128,6 +128,17 @@ public record RingVersion(
   /** The same for a change that also removes or replaces nodes. */
   public RingVersion next(
       NodeId author, long time, NewMembership newMembership, TransferMarks soFar) {
+    return next(author, time, newMembership, soFar, replicas);
+  }
+
+  /**
+   * The same for a ring whose buckets may have more replicas than its N.
+   *
+   * @param maxReplicas the highest {@code n_val}. A partition also moves if only its further
+   *     replicas change
+   */
+  public RingVersion next(
+      NodeId author, long time, NewMembership newMembership, TransferMarks soFar, int maxReplicas) {
     Claim claim = new Claim(newMembership.members(), partitions(), replicas);
     Layout target =
         new Layout(claim.members(), claim.next(claim(), newMembership.inherited(owners)));
@@ -142,7 +153,8 @@ public record RingVersion(
       from.add(
           now.stage(p) == Stage.SETTLED ? layouts.size() - 1 : previousLayouts.at().get(p) - 1);
     }
-    PreviousLayouts next = PreviousLayouts.leading(target, layouts, from, replicas, allRemoved);
+    PreviousLayouts next =
+        PreviousLayouts.leading(target, layouts, from, Math.max(replicas, maxReplicas), allRemoved);
     allRemoved.removeIf(node -> next.layouts().stream().noneMatch(layout -> layout.has(node)));
     return new RingVersion(
         epoch + 1,

@@ -101,6 +101,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
             new TransferRunner.Request(
                 request.partition(),
                 request.ring(),
+                dependencies.maxReplicas().getAsInt(),
                 dependencies.settings(),
                 dependencies.antiEntropy(),
                 dependencies.enroller()));
@@ -201,6 +202,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
     if (round instanceof TransferRound.Pausing) return Phase.PAUSING;
     if (round instanceof TransferRound.Comparing comparing)
       return comparing.isLast() ? Phase.CONFIRMING : Phase.COMPARING;
+    if (round instanceof TransferRound.Spreading) return Phase.CONFIRMING;
     if (round instanceof TransferRound.Enrolling) return Phase.ENROLLING;
     if (round instanceof TransferRound.Ready) return Phase.READY;
     return round instanceof TransferRound.Fencing ? Phase.FENCING : Phase.COMPLETE;

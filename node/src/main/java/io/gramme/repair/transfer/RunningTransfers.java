@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /**
  * Decides which transfers of a node run, and which of them may fetch. Each transfer has a number,
@@ -34,6 +35,7 @@ public final class RunningTransfers<T> {
 
   private final NodeId self;
   private final BooleanSupplier hasConsistentType;
+  private final IntSupplier maxReplicas;
   private final Ports<T> ports;
   private final Map<Integer, Running<T>> running = new TreeMap<>();
   private final FetchQueue queue;
@@ -41,15 +43,24 @@ public final class RunningTransfers<T> {
   private boolean isPaused;
   private long lastNumber;
 
+  /** The running transfers fence at least this number of replicas. */
+  private int fencedReplicas;
+
   /**
    * @param limit the number of partitions that the node fetches at the same time
    * @param hasConsistentType true before any call of {@link #onConsistentType}
+   * @param maxReplicas returns the highest {@code n_val} of any bucket
    */
   public RunningTransfers(
-      NodeId self, int limit, BooleanSupplier hasConsistentType, Ports<T> ports) {
+      NodeId self,
+      int limit,
+      BooleanSupplier hasConsistentType,
+      IntSupplier maxReplicas,
+      Ports<T> ports) {
     this.self = self;
     this.queue = new FetchQueue(limit);
     this.hasConsistentType = hasConsistentType;
+    this.maxReplicas = maxReplicas;
     this.ports = ports;
   }
 
@@ -83,10 +94,16 @@ public final class RunningTransfers<T> {
     grantFetches();
   }
 
-  /** Starts the missing transfers, including those that have failed. */
+  /**
+   * Starts the missing transfers, including those that have failed. A higher {@code n_val} starts
+   * all again, because a new node can receive the ring before the bucket properties.
+   */
   public void startMissing() {
     if (isPaused || ring.isEmpty()) return;
     Ring now = ring.get();
+    int replicas = Math.max(now.version().replicas(), maxReplicas.getAsInt());
+    if (replicas > fencedReplicas) stopAll();
+    fencedReplicas = replicas;
     for (int partition = 0; partition < now.partitions(); partition++) {
       if (running.containsKey(partition) || now.range(partition, self).isEmpty()) continue;
       T transfer = ports.start(++lastNumber, partition, now);

@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The protocol by which a node becomes a replica of a partition (Dynamo §4.9, with a fence and a
@@ -43,6 +44,10 @@ import java.util.Set;
  * decisive one. It starts after the fence excludes coordinators that still use the pending stage
  * and do not write to this node. If a consistent type exists, the replica enrols instead, which
  * includes that comparison. It thus takes over the promises of the old replicas before they leave.
+ *
+ * <p>A bucket with a higher {@code n_val} than the ring's N has further replicas, which run no
+ * transfer. This node fences them too. It then has all earlier writes, and passes them to the new
+ * further replicas by a third comparison ({@link Spreading}) before it publishes COMPLETE.
  *
  * <p>No failure ends the round: it retries the same step after a backoff. After a crash, the node
  * continues at its checkpoint or at the transfer mark that it has published. Late and repeated
@@ -134,21 +139,41 @@ sealed interface TransferRound {
    * @param self the new replica
    * @param holders the old replicas that still participate in the ring, in the order of the old
    *     preference list
+   * @param further the participants behind the first N that store keys of a higher {@code n_val},
+   *     before or after the change. The fence keeps a new one from cleaning up by its old ring
    */
-  record Plan(NodeId self, List<NodeId> holders, TransferSettings settings) {
+  record Plan(NodeId self, List<NodeId> holders, List<NodeId> further, TransferSettings settings) {
 
     public Plan {
       holders = List.copyOf(holders);
+      further = List.copyOf(further);
     }
 
-    /** The plan of a node that gains a partition in this ring. */
-    static Plan of(NodeId self, Ring ring, int partition, TransferSettings settings) {
+    /**
+     * The plan of a node that gains a partition in this ring.
+     *
+     * @param maxReplicas the highest {@code n_val} of any bucket
+     */
+    static Plan of(
+        NodeId self, Ring ring, int partition, int maxReplicas, TransferSettings settings) {
+      int n = ring.version().replicas();
       List<NodeId> holders =
           ring.originList(partition).stream()
-              .limit(ring.version().replicas())
+              .limit(n)
               .filter(ring.participants()::contains)
               .toList();
-      return new Plan(self, holders, settings);
+      List<NodeId> further =
+          Stream.of(ring.originList(partition), ring.targetList(partition))
+              .flatMap(list -> list.stream().limit(maxReplicas).skip(n))
+              .filter(ring.participants()::contains)
+              .distinct()
+              .toList();
+      return new Plan(self, holders, further, settings);
+    }
+
+    /** The nodes that must store the fence. */
+    List<NodeId> fenced() {
+      return Stream.concat(holders.stream(), further.stream()).distinct().toList();
     }
 
     /** The nodes from which the partition can be fetched. */
@@ -282,7 +307,7 @@ sealed interface TransferRound {
     public Step<TransferRound, TransferEffect> onCompared(long number) {
       if (number != progress.number()) return Step.to(this);
       return isLast
-          ? Complete.enter(progress.withoutFailures())
+          ? Spreading.begin(progress.withoutFailures())
           : Ready.enter(progress.withoutFailures());
     }
 
@@ -359,7 +384,7 @@ sealed interface TransferRound {
     }
 
     static Step<TransferRound, TransferEffect> begin(TransferProgress progress) {
-      return new Fencing(progress, Set.copyOf(progress.plan().holders())).ask();
+      return new Fencing(progress, Set.copyOf(progress.plan().fenced())).ask();
     }
 
     private Step<TransferRound, TransferEffect> ask() {
@@ -368,7 +393,7 @@ sealed interface TransferRound {
             ? new Enrolling(progress.withoutFailures()).onTimer()
             : Comparing.begin(progress.withoutFailures(), true);
       List<TransferEffect> effects = new ArrayList<>();
-      for (NodeId holder : progress.plan().holders()) {
+      for (NodeId holder : progress.plan().fenced()) {
         if (unfenced.contains(holder)) effects.add(new Fence(holder));
       }
       effects.add(progress.await(progress.plan().settings().backoff()));
@@ -405,7 +430,7 @@ sealed interface TransferRound {
 
     @Override
     public Step<TransferRound, TransferEffect> onEnrolled() {
-      return Complete.enter(progress);
+      return Spreading.begin(progress);
     }
 
     @Override
@@ -416,6 +441,44 @@ sealed interface TransferRound {
     @Override
     public TransferRound with(TransferProgress other) {
       return new Enrolling(other);
+    }
+  }
+
+  /**
+   * Waits until the further replicas have what this one has collected. The comparison before can
+   * have visited a new replica earlier than the old one with a write.
+   */
+  record Spreading(TransferProgress progress) implements TransferRound {
+
+    static Step<TransferRound, TransferEffect> begin(TransferProgress progress) {
+      return progress.plan().further().isEmpty()
+          ? Complete.enter(progress)
+          : new Spreading(progress.numbered()).onTimer();
+    }
+
+    @Override
+    public Step<TransferRound, TransferEffect> onCompared(long number) {
+      return number == progress.number() ? Complete.enter(progress) : Step.to(this);
+    }
+
+    @Override
+    public Step<TransferRound, TransferEffect> onConsistentType() {
+      return progress.mustEnrol()
+          ? Step.to(this)
+          : new Enrolling(progress.withConsistentType()).onTimer();
+    }
+
+    @Override
+    public Step<TransferRound, TransferEffect> onTimer() {
+      return Step.to(
+          this,
+          new Compare(progress.number()),
+          progress.await(progress.plan().settings().timeout()));
+    }
+
+    @Override
+    public TransferRound with(TransferProgress other) {
+      return new Spreading(other);
     }
   }
 

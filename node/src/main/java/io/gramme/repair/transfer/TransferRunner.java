@@ -40,12 +40,14 @@ public final class TransferRunner {
    * The parameters of a transfer.
    *
    * @param ring in which this node gains the partition
+   * @param maxReplicas the highest {@code n_val} of any bucket
    * @param antiEntropy compares partitions on request
    * @param enroller enrols replicas on request
    */
   public record Request(
       int partition,
       Ring ring,
+      int maxReplicas,
       TransferSettings settings,
       ActorRef<AntiEntropy.Command> antiEntropy,
       Consumer<Enrolments.EnrolGained> enroller) {}
@@ -86,7 +88,9 @@ public final class TransferRunner {
 
   /** Precedes all other inputs. */
   public void begin(Checkpoint checkpoint, Set<NodeId> reachable) {
-    var plan = TransferRound.Plan.of(host.node().id(), ring, partition, request.settings());
+    var plan =
+        TransferRound.Plan.of(
+            host.node().id(), ring, partition, request.maxReplicas(), request.settings());
     apply(TransferRound.begin(plan, checkpoint, view(), reachable));
   }
 

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -79,6 +80,7 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
    * @param checkpoints in a folder of the data directory
    * @param hasConsistentType reads the bucket properties; true before any {@link
    *     ConsistentTypeFound} is sent
+   * @param maxReplicas returns the highest {@code n_val} of any bucket
    * @param marks publishes the transfer marks of this node
    * @param view receives each new view
    */
@@ -91,6 +93,7 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
       Checkpoints checkpoints,
       TransferSettings settings,
       BooleanSupplier hasConsistentType,
+      IntSupplier maxReplicas,
       MarkPublisher marks,
       Consumer<TransfersView> view) {}
 
@@ -117,6 +120,7 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
             dependencies.node().id(),
             dependencies.settings().concurrentLimit(),
             dependencies.hasConsistentType(),
+            dependencies.maxReplicas(),
             new Children());
     this.cleanup = new WorkerActor.Ref<>(context.spawn(createCleanup(), "shedder"));
     setPaused(dependencies.checkpoints().isPaused());

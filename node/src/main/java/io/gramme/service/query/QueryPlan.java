@@ -59,8 +59,8 @@ public record QueryPlan(
    * The replicas of one partition.
    *
    * @param counts all must be reached
-   * @param prefersSelf false beyond the ring's N. No fence tells such a replica that it has lost
-   *     its place, so with an outdated ring it would miss later writes
+   * @param prefersSelf false beyond the ring's N. A change of the ring fences such a replica only
+   *     if all members support that
    */
   record Replicas(List<NodeId> primaries, List<Count> counts, long stamp, boolean prefersSelf) {}
 

@@ -1,9 +1,5 @@
 package io.gramme.service.ring;
 
-import io.gramme.cluster.buckets.BucketCatalog;
-import io.gramme.cluster.buckets.BucketCatalog.Scope;
-import io.gramme.service.overview.findings.Names;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,15 +13,6 @@ public record ExtraReplicas(int ringReplicas) {
   /** The warning for a client that sets this {@code n_val}; empty if it is not above N. */
   public Optional<String> ofProperty(int replicas) {
     return replicas > ringReplicas ? Optional.of(warning("n_val " + replicas)) : Optional.empty();
-  }
-
-  /** The warning for a change of the ring; empty if no type or bucket is above N. */
-  Optional<String> ofRingChange(BucketCatalog catalog) {
-    List<String> names =
-        catalog.withMoreReplicasThan(ringReplicas).stream().map(Scope::label).sorted().toList();
-    return names.isEmpty()
-        ? Optional.empty()
-        : Optional.of(warning("the n_val of " + Names.first(names)));
   }
 
   private String warning(String subject) {

@@ -24,12 +24,7 @@ import java.util.Set;
 record PlanChecks(NodeView view, BucketCatalog catalog, Map<NodeId, Set<Integer>> withoutVote) {
 
   MembershipPlan checked(MembershipPlan planned) {
-    MembershipPlan warned =
-        new ExtraReplicas(planned.target().replicas())
-            .ofRingChange(catalog)
-            .map(planned::withWarning)
-            .orElse(planned);
-    MembershipPlan plan = risksOf(feedRisksOf(warned).checked()).checked();
+    MembershipPlan plan = risksOf(feedRisksOf(planned).checked()).checked();
     List<RaisedBucket> raised = BucketQuorums.raisedBuckets(view.antiEntropy().raised());
     BucketQuorums quorums = BucketQuorums.in(catalog).whileFilling(raised);
     return plan.with(new BucketRisks(ringOf(plan), plan.target(), quorums).problems());

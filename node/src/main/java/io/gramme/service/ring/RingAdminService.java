@@ -282,16 +282,9 @@ public final class RingAdminService implements RingAdmin {
                 + Plan.CONSISTENT_TYPES
                 + " lose their guarantee if --force has overridden an objection of plan; "
             : "";
-    String ofReplicas =
-        dependencies
-            .view()
-            .ring()
-            .flatMap(ring -> new ExtraReplicas(ring.version().replicas()).ofRingChange(catalog()))
-            .map(risk -> "warning: " + risk + "; ")
-            .orElse("");
     String next = "partitions begin to move; watch: " + Installation.PROGRAM + " transfers";
     return new RingCommitted(
-        warning + ofReplicas + "epoch " + now.epoch() + " is in force, and " + next,
+        warning + "epoch " + now.epoch() + " is in force, and " + next,
         now.epoch(),
         now.ring().hex());
   }

@@ -208,6 +208,7 @@ class JournalDamageTest {
                       (endpoint, asker, isPeer) ->
                           CompletableFuture.completedFuture(Optional.empty()),
                       () -> CompletableFuture.completedFuture(StorageReport.NONE),
+                      () -> 1,
                       System::currentTimeMillis,
                       () -> false,
                       directory -> 0,

@@ -209,6 +209,7 @@ class JournalErrorsTest {
                 descriptor(ANN, 1),
                 (endpoint, asker, isPeer) -> CompletableFuture.completedFuture(Optional.empty()),
                 () -> CompletableFuture.completedFuture(StorageReport.NONE),
+                () -> 1,
                 () -> 1_000,
                 isDiskFull::get,
                 directory -> 0,

@@ -62,6 +62,15 @@ class MemberSupportTest {
         .containsExactly(BOB);
   }
 
+  /** An owner of an earlier version would never begin the transfer of such a partition. */
+  @Test
+  void fencesFurtherReplicasOnlyWhenAllMembersSupportIt() {
+    RingState bob = probed(FOUNDED, answer(BOB, 1, FormatVersions.OURS));
+    assertThat(probed(bob, answer(CAT, 1, EARLIER)).fencedReplicas(ANN, 5)).isOne();
+    assertThat(probed(bob, answer(CAT, 1, FormatVersions.OURS)).fencedReplicas(ANN, 5))
+        .isEqualTo(5);
+  }
+
   @Test
   void unknownMemberPreventsOnlyFirstUse() {
     assertThat(lacking(FOUNDED, false)).containsExactly(BOB, CAT);

@@ -397,6 +397,7 @@ class RingKeeperTest {
                         Optional.ofNullable(answering.get(endpoint))
                             .filter(answer -> lostProbes.getAndDecrement() <= 0)),
                 () -> CompletableFuture.completedFuture(StorageReport.NONE),
+                () -> 1,
                 () -> 1_000,
                 () -> false,
                 directory -> 0,

@@ -207,6 +207,7 @@ class TwoKeepersTest {
                       (endpoint, asker, isPeer) ->
                           CompletableFuture.completedFuture(Optional.empty()),
                       this::report,
+                      () -> 1,
                       () -> 1_000,
                       () -> false,
                       directory -> 0,

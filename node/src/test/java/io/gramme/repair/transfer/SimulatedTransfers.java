@@ -101,7 +101,7 @@ public final class SimulatedTransfers {
     }
 
     void begin() {
-      Plan plan = new Plan(self, holders(), settings);
+      Plan plan = new Plan(self, holders(), List.of(), settings);
       apply(TransferRound.begin(plan, Checkpoint.START, view(), environment.reachable()));
     }
 

@@ -44,6 +44,7 @@ class TransferRoundTest {
       new Plan(
           DAN,
           List.of(ANN, BOB),
+          List.of(),
           new TransferSettings(1, SETTLE, 1, TIMEOUT, BACK_OFF, Duration.ofMinutes(10)));
 
   private static final Blob MIDDLE = Blob.utf8("m");
@@ -203,6 +204,22 @@ class TransferRoundTest {
         .containsExactly(new Publish(TransferMark.COMPLETE), new Await(BACK_OFF));
   }
 
+  @Test
+  void fencesFurtherReplicasAndComparesAgainBeforeComplete() {
+    NodeId eve = new NodeId("eve");
+    Plan wide = new Plan(DAN, PLAN.holders(), List.of(BOB, eve), PLAN.settings());
+    step = TransferRound.begin(wide, ALL, joint(), BOTH).next().onTimer();
+    assertThat(step.effects())
+        .containsExactly(new Fence(ANN), new Fence(BOB), new Fence(eve), new Await(BACK_OFF));
+    step = step.next().onFenced(ANN).and(round -> round.onFenced(BOB));
+    assertThat(step.effects()).isEmpty();
+    step = step.next().onFenced(eve).next().onCompared(1);
+    assertThat(step.effects()).containsExactly(new Compare(2), new Await(TIMEOUT));
+    assertThat(step.next().onCompared(1).effects()).isEmpty();
+    assertThat(step.next().onConsistentType().effects()).contains(new Enrol());
+    assertThat(step.next().onCompared(2).effects()).contains(new Publish(TransferMark.COMPLETE));
+  }
+
   /** It started before the fences and can lack later writes. */
   @Test
   void ignoresComparisonFromBeforeFences() {
@@ -300,7 +317,7 @@ class TransferRoundTest {
 
   @Test
   void comparesWithoutFetchWhenThereIsNoSource() {
-    Plan alone = new Plan(DAN, List.of(DAN), PLAN.settings());
+    Plan alone = new Plan(DAN, List.of(DAN), List.of(), PLAN.settings());
     assertThat(TransferRound.begin(alone, Checkpoint.START, pending(), Set.of()).effects())
         .containsExactly(new Compare(1), new Await(TIMEOUT));
   }

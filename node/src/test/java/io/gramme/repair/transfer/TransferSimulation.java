@@ -39,6 +39,7 @@ final class TransferSimulation implements TransferEffect.Shell {
       new Plan(
           GAINER,
           HOLDERS,
+          List.of(),
           new TransferSettings(
               1,
               Duration.ofSeconds(2),

@@ -330,6 +330,7 @@ class TransfersTest {
                     checkpoints,
                     SETTINGS,
                     hasConsistentType::get,
+                    () -> 1,
                     (of, partition, mark) -> marks.put(partition, mark),
                     view::set)),
             DispatcherSelector.fromConfig("gramme.vnode-dispatcher"));

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
 import com.typesafe.config.ConfigFactory;
-import io.gramme.cluster.buckets.BucketCatalog;
-import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.liveness.FormatVersions;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.Peers;
@@ -17,8 +15,6 @@ import io.gramme.cluster.ringstate.RingState;
 import io.gramme.cluster.ringstate.SeedClient;
 import io.gramme.cluster.ringstate.StagedChanges;
 import io.gramme.config.NodeSettings.NewRingSettings;
-import io.gramme.core.causality.HybridTime;
-import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Endpoint;
 import io.gramme.core.model.Feature;
 import io.gramme.core.model.Member;
@@ -31,7 +27,6 @@ import io.gramme.core.ring.plan.MembershipPlan;
 import io.gramme.core.ring.plan.PlanInputs;
 import io.gramme.documents.Documents;
 import io.gramme.documents.NodeIdentity;
-import io.gramme.documents.Plan;
 import io.gramme.documents.RingCommitted;
 import io.gramme.documents.RingExchange;
 import io.gramme.documents.TransferStatus;
@@ -334,40 +329,6 @@ class RingAdminServiceTest {
         .expectMessageClass(RingProtocol.GetPlan.class)
         .replyTo()
         .tell(new RingProtocol.Planned(plan));
-  }
-
-  @Test
-  void planAndCommitNameTypesAndBucketsWithMoreReplicasThanTheRing() {
-    Ring ring = Ring.of(RingVersion.first(List.of(ANN.member()), 16, 2));
-    view.publishRing(ring);
-    view.publishCatalog(
-        BucketCatalog.EMPTY
-            .with(Scope.ofType("default"), withReplicas(2))
-            .with(Scope.of(Bucket.of("plain")), withReplicas(2))
-            .with(Scope.of(Bucket.of("wide")), withReplicas(3)));
-    String warning = "the n_val of default/wide and type siblings is above the ring's N of 2";
-
-    CompletionStage<AdminResult> planned = service.plan();
-    List<Change> join = List.of(new Change.Join(BOB.member()));
-    MembershipPlan plan = MembershipPlan.of(ring, join, new PlanInputs(new TreeMap<>(), 0));
-    keeper
-        .expectMessageClass(RingProtocol.GetPlan.class)
-        .replyTo()
-        .tell(new RingProtocol.Planned(plan));
-    assertThat(((Plan) ((AdminResult.Done) of(planned)).document()).warnings())
-        .anyMatch(each -> each.startsWith(warning));
-
-    CompletionStage<AdminResult> committed = service.commit(PLAN.hex(), true);
-    keeper
-        .expectMessageClass(RingProtocol.Commit.class)
-        .replyTo()
-        .tell(new RingProtocol.RingAdopted(PLAN, 4));
-    assertThat(((RingCommitted) ((AdminResult.Done) of(committed)).document()).done())
-        .startsWith("warning: " + warning);
-  }
-
-  private static BucketCatalog.Entry withReplicas(int replicas) {
-    return new BucketCatalog.Entry(HybridTime.ofMillis(1), "ann", Map.of("n_val", replicas));
   }
 
   @Test

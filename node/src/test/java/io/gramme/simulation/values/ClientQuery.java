@@ -5,7 +5,6 @@ import io.gramme.core.index.Query;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.index.TermOrder;
 import io.gramme.core.quorum.Quorum;
-import io.gramme.core.ring.RingVersion;
 import io.gramme.service.query.Queries;
 import io.gramme.simulation.Machine;
 import io.gramme.simulation.NodeProcess;
@@ -31,7 +30,6 @@ final class ClientQuery implements PagedQuery.Listener {
   private final Question question;
   private final Map<Item, QueryPromise.Before> keys = new LinkedHashMap<>();
   private final long beginMillis;
-  private final long beginEpoch;
   private final boolean hasSlowScans;
   private final boolean isRequired;
   private final boolean isDescending;
@@ -51,7 +49,6 @@ final class ClientQuery implements PagedQuery.Listener {
             : Question.anyRange(
                 world.random, Tags.declaredIn(at.catalog().of(item.key().bucket()).orElseThrow()));
     beginMillis = world.now();
-    beginEpoch = at.ring().version().epoch();
     isDescending = beginMillis % 3 == 0;
     hasSlowScans = !world.members.latestRing().isSettled() && world.random.chance(150);
     isRequired = !hasSlowScans && cluster.availability.mustQuery(item);
@@ -96,9 +93,7 @@ final class ClientQuery implements PagedQuery.Listener {
               .map(question::termOf)
               .toList();
       client.note(each, "finds the terms", terms);
-      QueryPromise.Before before =
-          mayBeOutdated() ? key.getValue().withoutStored() : key.getValue();
-      int promised = cluster.oracle.promise(each).check(before, question, terms);
+      int promised = cluster.oracle.promise(each).check(key.getValue(), question, terms);
       cluster.count(each, promised, ValueEvent.PROMISED_RESULTS, ValueEvent.RESULTS_DURING_MOVES);
       if (!question.declared().isEmpty()) world.count(ValueEvent.RESULTS_OF_FIELDS, promised);
       if (isDescending) world.count(ValueEvent.DESCENDING_RESULTS, promised);
@@ -106,12 +101,6 @@ final class ClientQuery implements PagedQuery.Listener {
     }
     if (explained < results.size()) throw broken("returns a key of another bucket");
     onEnd.run();
-  }
-
-  /** Limit "Further replicas". */
-  private boolean mayBeOutdated() {
-    RingVersion latest = world.members.latestRing().version();
-    return item.settings().replicas() > latest.replicas() && beginEpoch < latest.epoch();
   }
 
   private void checkOrder(List<TermEntry> results) {

@@ -27,12 +27,7 @@ final class QueryPromise {
    * @param stored writes that a quorum has stored, or has superseded
    * @param losses number of faults after which a quorum may lack such writes
    */
-  record Before(Events stored, Events reaped, int losses, long trueMillis) {
-
-    Before withoutStored() {
-      return new Before(Events.NONE, reaped, losses, trueMillis);
-    }
-  }
+  record Before(Events stored, Events reaped, int losses, long trueMillis) {}
 
   private final Cluster cluster;
   private final KeyHistory history;

@@ -51,6 +51,10 @@ public record ValueFault(String pattern, List<Fault> faults) {
         PlantedFault.LONELY_MEMBER_TRUSTS_ITS_CLOCK,
         "a version is .* in the future",
         Fault.BOOT_WITH_WRONG_CLOCK);
+    add(
+        PlantedFault.MINORITY_CONFIRMS_ITS_CLOCKS,
+        "a version is .* in the future",
+        Fault.BOOT_WITH_WRONG_CLOCK);
     add(PlantedFault.ASK_NO_SEEDS, "I4: .*", Fault.MOVE);
     add(PlantedFault.OUTDATED_DISK_COUNTS, "I7: .*", Fault.OLD_DISK);
     add(PlantedFault.IGNORE_SUSPECTED_NODES, "a read fails although .*", Fault.SUSPECT);
@@ -99,6 +103,12 @@ public record ValueFault(String pattern, List<Fault> faults) {
         "a read with R \\+ W > N misses .*|I1: .*",
         Fault.CHANGE_MEMBERS,
         Fault.DELAY_GOSSIP);
+    add(
+        PlantedFault.NO_FENCE_OF_FURTHER_REPLICAS,
+        "a read with R \\+ W > N misses .*",
+        Fault.CHANGE_MEMBERS,
+        Fault.DELAY_GOSSIP,
+        Fault.SPLIT);
     add(
         PlantedFault.NO_COMPARISON,
         "a read with R \\+ W > N misses .*|I1: .*",

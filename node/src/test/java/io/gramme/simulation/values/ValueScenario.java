@@ -72,6 +72,7 @@ public record ValueScenario(
             : new Pause(Integer.MAX_VALUE, 0);
     int maxReplicas =
         random.chance(700) ? 3 : random.between(3, Math.max(3, Math.min(5, scenario.members)));
+    if (scenario.hasFurtherReplicas) maxReplicas = Math.max(3, Math.min(5, scenario.members));
     // A new disk lacks only the keys that stay unchanged.
     int queryPercent = fault == PlantedFault.UNVERIFIED_REPLICA_ANSWERS_QUERIES ? 70 : 12;
     return new ValueScenario(
@@ -97,6 +98,9 @@ public record ValueScenario(
     PlantedFault fault = scenario.planted;
     List<Fault> revealing = ValueFault.of(fault).faults();
     if (!revealing.isEmpty()) scenario.faults(revealing);
+    if (fault == PlantedFault.NO_FENCE_OF_FURTHER_REPLICAS)
+      scenario.nodes(6).hasFurtherReplicas = true;
+    if (fault == PlantedFault.MINORITY_CONFIRMS_ITS_CLOCKS) scenario.nodes(5);
     if (isOfDeclarations(fault)) scenario.maxSliceMillis = 1_000;
     if (fault == PlantedFault.REAP_WITH_HINTS_OUTSTANDING) scenario.isBusy = true;
     // A leaving node that still takes part would send the missed writes in its cleanup.
@@ -113,13 +117,17 @@ public record ValueScenario(
   private static List<Item> items(Scenario scenario, int maxReplicas) {
     RandomSource random = scenario.random;
     List<BucketSettings> buckets = new ArrayList<>();
-    for (int i = 0; i < 3; i++) buckets.add(settings("bucket" + i, maxReplicas, random));
-    buckets.add(strict(scenario.planted == PlantedFault.NO_COMPARISON ? 1 : 3, random));
+    for (int i = 0; i < 3; i++)
+      buckets.add(
+          scenario.hasFurtherReplicas
+              ? strict("bucket" + i, maxReplicas - i % 2, random)
+              : settings("bucket" + i, maxReplicas, random));
+    buckets.add(strict("strict", scenario.planted == PlantedFault.NO_COMPARISON ? 1 : 3, random));
     buckets.add(
         new BucketSettings(
             "carts", 3, 2, 2, Reconciliation.KEEP_SIBLINGS, Durability.OS, random.below(2), false));
-    if (ValueFault.of(scenario.planted).pattern().startsWith("a read with R"))
-      buckets.subList(0, 3).replaceAll(any -> buckets.get(3));
+    if (ValueFault.of(scenario.planted).pattern().startsWith("a read with R")
+        && !scenario.hasFurtherReplicas) buckets.subList(0, 3).replaceAll(any -> buckets.get(3));
     if (scenario.shrinksBelowN) buckets.replaceAll(ValueScenario::withMajorities);
     boolean hasDataTypes =
         random.chance(500)
@@ -182,11 +190,11 @@ public record ValueScenario(
         random.chance(200));
   }
 
-  private static BucketSettings strict(int replicas, RandomSource random) {
+  private static BucketSettings strict(String bucket, int replicas, RandomSource random) {
     int write = random.between(1, replicas);
     int least = replicas + 1 - write;
     return new BucketSettings(
-        "strict",
+        bucket,
         replicas,
         random.chance(600) ? least : random.between(least, replicas),
         write,

@@ -79,7 +79,12 @@ public record MembershipPlan(
     boolean hasTarget = problems.stream().noneMatch(problem -> preventsTarget(problem.kind()));
     RingVersion target =
         hasTarget
-            ? version.next(version.author(), version.time(), builder.newMembership(), now.marks())
+            ? version.next(
+                version.author(),
+                version.time(),
+                builder.newMembership(),
+                now.marks(),
+                inputs.fencedReplicas())
             : version;
     Set<NodeId> lost = new TreeSet<>(target.removed());
     lost.addAll(builder.newMembership().removed());

@@ -13,8 +13,11 @@ import java.util.TreeMap;
  *
  * @param reports by node, for every node that answered: participants and joining nodes
  * @param bytesPerSecond the recent transfer rate of one node that gained partitions; 0 if unknown
+ * @param fencedReplicas the highest {@code n_val} whose replicas the change fences, if it exceeds
+ *     the ring's N
  */
-public record PlanInputs(SortedMap<NodeId, Report> reports, double bytesPerSecond) {
+public record PlanInputs(
+    SortedMap<NodeId, Report> reports, double bytesPerSecond, int fencedReplicas) {
 
   /** The expected transfer rate until one has been measured: 8 MiB per second. */
   public static final double ASSUMED_BYTES_PER_SECOND = 8 << 20;
@@ -45,6 +48,11 @@ public record PlanInputs(SortedMap<NodeId, Report> reports, double bytesPerSecon
   /** Copies the map. */
   public PlanInputs {
     reports = Collections.unmodifiableSortedMap(new TreeMap<>(reports));
+  }
+
+  /** The inputs for a ring without further replicas. */
+  public PlanInputs(SortedMap<NodeId, Report> reports, double bytesPerSecond) {
+    this(reports, bytesPerSecond, 1);
   }
 
   /** The nodes that answered. */
