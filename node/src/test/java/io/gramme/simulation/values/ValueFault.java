@@ -38,7 +38,7 @@ public record ValueFault(String pattern, List<Fault> faults) {
     add(PlantedFault.SHARED_SYNC_SKIPS_EARLIER_WRITES, "I7: .*");
     add(PlantedFault.FORMER_MEMBER_PASSES_FENCE, "I7: .*", Fault.CHANGE_MEMBERS);
     add(PlantedFault.RENEWAL_TAKES_NEW_TIME, "a renewal undoes a logout.*", Fault.STORM);
-    add(PlantedFault.NO_FALLBACKS, "I3: .*");
+    add(PlantedFault.NO_FALLBACKS, "I3: .*", Fault.ISOLATE, Fault.SPLIT);
     add(PlantedFault.MERGE_DROPS_A_TOMBSTONE, "I[12]: .*");
     add(PlantedFault.BLIND_WRITE_COVERS_A_TOMBSTONE_BESIDE_A_VALUE, "I2: .*");
     add(PlantedFault.READ_DROPS_A_SIBLING, "I[12]: .*", Fault.STORM, Fault.SUSPECT, Fault.ISOLATE);
