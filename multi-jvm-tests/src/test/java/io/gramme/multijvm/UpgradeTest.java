@@ -119,6 +119,7 @@ class UpgradeTest {
 
   private void checkWithAllUpgraded() {
     assertThat(first.client().properties("unsynced").get("gramme_durability")).isEqualTo("os");
+    assertThat(first.client().properties("changed").get("gramme_durability")).isEqualTo("sync");
     upgrade.fillJournals();
     write("only-today", second);
     updateEverywhere();
