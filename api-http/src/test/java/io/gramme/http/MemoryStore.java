@@ -173,6 +173,13 @@ public final class MemoryStore implements KeyValue {
     return get(key, reading).thenApply(read -> new RenewalOutcome(read, Optional.empty()));
   }
 
+  /** The one replica has all that a read returns. */
+  @Override
+  public CompletionStage<Optional<Refusal>> confirm(
+      Key key, Siblings read, WriteOptions options, long untilMillis) {
+    return CompletableFuture.completedStage(Optional.empty());
+  }
+
   @Override
   public boolean allowsRenewedVersions(Key key) {
     return false;

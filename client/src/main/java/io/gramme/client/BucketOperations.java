@@ -202,9 +202,13 @@ final class BucketOperations<T> {
     List<Header> headers = headers(value, condition.headers());
     headers.add(new BasicHeader(WriteMark.HEADER, mark.text()));
     Response response = send("PUT", key, readingAndWriting(), headers, value.body(), true);
+    boolean hasFailed = response.status() == HttpStatus.SC_PRECONDITION_FAILED;
+    // An ordinary read also returns a write that lacks its quorum. A node brings the key to its
+    // quorum before it returns 412 to a repeat.
     if (response.isRepeated() && response.status() / 100 != 2)
-      return Optional.of(evidence(key, read -> mark.isOn(read, value)));
-    if (response.status() == HttpStatus.SC_PRECONDITION_FAILED) return Optional.empty();
+      return Optional.of(
+          evidence(key, read -> (hasFailed || read.isConsistent()) && mark.isOn(read, value)));
+    if (hasFailed) return Optional.empty();
     requireSuccess(response);
     return Optional.of(response);
   }

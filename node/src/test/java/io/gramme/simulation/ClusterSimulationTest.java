@@ -8,6 +8,7 @@ import io.gramme.simulation.consensus.ConsensusEvent;
 import io.gramme.simulation.consensus.ConsistentClients;
 import io.gramme.simulation.feed.FeedClients;
 import io.gramme.simulation.feed.FeedEvent;
+import io.gramme.simulation.repeats.RepeatingClients;
 import io.gramme.simulation.values.ValueClients;
 import io.gramme.simulation.values.ValueEvent;
 import io.gramme.simulation.values.ValueFault;
@@ -166,6 +167,12 @@ class ClusterSimulationTest {
   @Tag("cluster")
   void detectsPlantedFaultsOfBulkWork() {
     BulkFaults.ALL.forEach((fault, pattern) -> assertDetected(HISTORIES, fault, 1, pattern));
+  }
+
+  @Test
+  void detectsWritesThatTrustTheirRead() {
+    RepeatingClients.FAULTS.forEach(
+        (fault, pattern) -> assertDetected(HISTORIES, fault, 1, pattern));
   }
 
   /** Shows that each check of I8 detects copies that do not know each other. */

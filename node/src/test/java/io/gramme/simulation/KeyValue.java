@@ -10,6 +10,7 @@ import io.gramme.request.consensus.Condition;
 import io.gramme.request.consensus.ConsensusPlan;
 import io.gramme.request.consensus.Decision;
 import io.gramme.request.consensus.KeyOperation;
+import io.gramme.request.coordination.MergePlan;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.ReadPlan;
@@ -20,7 +21,7 @@ import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.request.coordination.WritePlan;
 import io.gramme.request.coordination.running.Coordinators;
-import io.gramme.request.coordination.running.RenewalCoordinator;
+import io.gramme.request.coordination.running.MergeCoordinator;
 import io.gramme.service.backup.BatchMerge;
 import io.gramme.service.backup.RecordBatch;
 import io.gramme.service.bulk.BulkReads;
@@ -96,7 +97,7 @@ public record KeyValue(NodeProcess process) {
     }
   }
 
-  /** The write of a renewal after its read; empty if it needs none, or if the node has left. */
+  /** The write of a renewal after its read; empty if no value expires, or if the node has left. */
   public Optional<RenewalPlan> planRenewal(
       Key key, Siblings read, WriteOptions options, long untilMillis) {
     if (!process.machine.isParticipant()) return Optional.empty();
@@ -106,11 +107,29 @@ public record KeyValue(NodeProcess process) {
 
   public void renew(RenewalPlan plan, Duration timeout, Consumer<Optional<Refusal>> callback) {
     process.requests.run(
-        RenewalCoordinator.request(
-            plan,
+        MergeCoordinator.renewal(
+            plan.merge(),
             timeout,
             io.gramme.request.coordination.Trace.NONE,
             once(plan.write().key(), callback)));
+  }
+
+  /** Stores versions again that a read has returned. */
+  public void confirm(
+      Key key,
+      Siblings read,
+      WriteOptions options,
+      long untilMillis,
+      Consumer<Optional<Refusal>> callback) {
+    if (!process.machine.isParticipant()) {
+      process.enqueue(() -> callback.accept(Optional.of(HAS_LEFT)));
+      return;
+    }
+    var planned =
+        (RequestPlanner.Plan<MergePlan>) planner(key).confirmation(key, read, options, untilMillis);
+    process.requests.run(
+        MergeCoordinator.confirmation(
+            planned.plan(), options.timeout(), options.trace(), once(key, callback)));
   }
 
   /** Starts a read of many keys, unless the node has left or its time is disputed. */

@@ -12,6 +12,8 @@ import io.gramme.simulation.expiry.ExpiringMaps;
 import io.gramme.simulation.expiry.ExpiryEvent;
 import io.gramme.simulation.feed.FeedClients;
 import io.gramme.simulation.feed.FeedEvent;
+import io.gramme.simulation.repeats.RepeatEvent;
+import io.gramme.simulation.repeats.RepeatingClients;
 import io.gramme.simulation.values.SessionClients;
 import io.gramme.simulation.values.SessionEvent;
 import io.gramme.simulation.values.ValueClients;
@@ -43,6 +45,7 @@ record MixedHistories(int operations, int nodes) implements Histories {
     World world = World.of(scenario);
     if (fault == PlantedFault.RENEWAL_TAKES_NEW_TIME) return world.add(new SessionClients(world));
     if (BulkFaults.ALL.containsKey(fault)) return world.add(new BulkClients(world));
+    if (RepeatingClients.FAULTS.containsKey(fault)) return world.add(new RepeatingClients(world));
     world.add(new ValueClients(world, values));
     if (fault == PlantedFault.NONE)
       world.add(
@@ -52,13 +55,16 @@ record MixedHistories(int operations, int nodes) implements Histories {
           new ChangeClients(world),
           new ExpiringMaps(world),
           new BulkClients(world),
-          new HiddenSiblingClients(world));
+          new HiddenSiblingClients(world),
+          new RepeatingClients(world));
     return world;
   }
 
   @Override
   public Set<PlantedFault> faults() {
-    return Sets.union(ValueFault.all(), new TreeSet<>(BulkFaults.ALL.keySet()));
+    return Sets.union(
+        ValueFault.all(),
+        new TreeSet<>(Sets.union(BulkFaults.ALL.keySet(), RepeatingClients.FAULTS.keySet())));
   }
 
   @Override
@@ -70,7 +76,8 @@ record MixedHistories(int operations, int nodes) implements Histories {
             ConsensusEvent.values(),
             FeedEvent.values(),
             ExpiryEvent.values(),
-            BulkEvent.values())
+            BulkEvent.values(),
+            RepeatEvent.values())
         .flatMap(Stream::of)
         .toList();
   }

@@ -106,6 +106,10 @@ public enum PlantedFault {
   CLEANUP_DURING_SCAN_COUNTS,
   /** A renewed version has the time of the renewal. */
   RENEWAL_TAKES_NEW_TIME,
+  /** A delete writes nothing if its read has found a tombstone. */
+  DELETE_TRUSTS_A_TOMBSTONE,
+  /** What a read has shown counts as stored by a write quorum. */
+  CONFIRMATION_WRITES_NOTHING,
   /** The disk ignores the sync of a vote. */
   VOTES_NOT_SYNCED,
   /** A start finds the ceiling 0. */

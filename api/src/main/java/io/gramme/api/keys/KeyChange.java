@@ -12,6 +12,7 @@ import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.service.data.KeyValue;
+import io.gramme.service.data.OldCounters;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -56,7 +57,7 @@ public record KeyChange(
 
   /** The write that follows a read. */
   private interface Write {
-    CompletionStage<WriteOutcome> after(ReadOutcome read, WriteOptions rest);
+    CompletionStage<WriteOutcome> after(ReadOutcome read, Context seen, WriteOptions rest);
   }
 
   /** Writes a value, without a read. */
@@ -73,7 +74,8 @@ public record KeyChange(
 
   /** Deletes the key if the condition holds and the key has a value. */
   public <F> CompletionStage<Outcome<F>> deleteIf(Condition<F> condition) {
-    return perform(condition, (read, rest) -> deleteAfter(read, yielding(read, rest)));
+    return perform(
+        condition, (read, seen, rest) -> deleteAfter(read, seen, yielding(read, seen, rest)));
   }
 
   /** Deletes what a read of {@link #store} returns now. */
@@ -82,27 +84,20 @@ public record KeyChange(
         .thenApply(outcome -> ((Attempted<?>) outcome).outcome());
   }
 
-  /**
-   * A delete with a context writes also if the key has no value, as it does without a condition. A
-   * client can thus repeat one that has taken effect at too few replicas.
-   */
-  private CompletionStage<WriteOutcome> deleteAfter(ReadOutcome read, WriteOptions options) {
-    WriteOutcome absent = new WriteOutcome.NothingToDelete();
-    if (!(read instanceof ReadOutcome.Found found)) return CompletableFuture.completedStage(absent);
-    if (own.isEmpty() || !found.siblings().isDeleted())
-      return store.deleteFound(key, found.siblings(), contextAfter(read), options);
-    return store
-        .delete(key, own.get(), options)
-        .thenApply(outcome -> outcome instanceof WriteOutcome.Written ? absent : outcome);
+  private CompletionStage<WriteOutcome> deleteAfter(
+      ReadOutcome read, Context seen, WriteOptions options) {
+    return read instanceof ReadOutcome.Found found
+        ? store.deleteFound(key, found.siblings(), seen, options)
+        : CompletableFuture.completedStage(new WriteOutcome.NothingToDelete());
   }
 
   /** With last-write-wins, the tombstone gets the final time of a {@link YieldingDelete}. */
-  private WriteOptions yielding(ReadOutcome read, WriteOptions options) {
+  private WriteOptions yielding(ReadOutcome read, Context seen, WriteOptions options) {
     boolean isLastWriteWins = store.allowsRenewedVersions(key);
     if (!isLastWriteWins || !(read instanceof ReadOutcome.Found found)) return options;
     HybridTime checked = found.siblings().latestTime();
     // Against a version that the client has not read, the time of its request decides.
-    if (contextAfter(read).seen().latestTime().compareTo(checked) < 0) return options;
+    if (seen.seen().latestTime().compareTo(checked) < 0) return options;
     HybridTime time = new YieldingDelete(found.siblings(), store.nowMillis()).time();
     return options.with(
         WriteIdentity.first(time, ThreadLocalRandom.current().nextLong()).correctedTo(time));
@@ -110,31 +105,44 @@ public record KeyChange(
 
   /** Writes a value if the condition holds. */
   public <F> CompletionStage<Outcome<F>> putIf(Condition<F> condition, Value value) {
-    return perform(condition, (read, rest) -> store.put(key, contextAfter(read), value, rest));
+    return perform(condition, (read, seen, rest) -> store.put(key, seen, value, rest));
   }
 
   private <F> CompletionStage<Outcome<F>> perform(Condition<F> condition, Write write) {
     long startNanos = System.nanoTime();
+    long untilMillis = store.nowMillis() + writing.timeout().toMillis();
     return store
-        .get(key, reading)
+        .getState(key, reading)
         .thenCompose(
-            read -> {
-              if (!(read instanceof ReadOutcome.Found || read instanceof ReadOutcome.NotFound))
-                return refused(((ReadOutcome.Refused) read).why());
+            state -> {
+              if (!(state instanceof ReadOutcome.Found || state instanceof ReadOutcome.NotFound))
+                return refused(((ReadOutcome.Refused) state).why());
+              ReadOutcome read = OldCounters.asValue(key, state);
               Optional<F> failure = condition.failure(read);
-              if (failure.isPresent())
-                return CompletableFuture.completedStage(new Failed<>(failure.get()));
+              if (failure.isPresent()) return failed(failure.get(), state, untilMillis);
               Duration remaining = writing.timeout().minusNanos(System.nanoTime() - startNanos);
               if (remaining.toMillis() < 1) return refused(new Refusal.TimedOut());
-              return write.after(read, writing.within(remaining)).thenApply(Attempted::new);
+              WriteOptions rest = writing.within(remaining);
+              return (own.isEmpty() && state instanceof ReadOutcome.Found found
+                      ? store.writeAfter(
+                          key, found, rest, untilMillis, seen -> write.after(read, seen, rest))
+                      : write.after(read, own.orElse(Context.NONE), rest))
+                  .thenApply(Attempted::new);
             });
   }
 
-  private Context contextAfter(ReadOutcome read) {
-    if (own.isPresent()) return own.get();
-    return read instanceof ReadOutcome.Found found
-        ? found.contextFor(writing.identity())
-        : Context.NONE;
+  /**
+   * A repeat can fail because of its own first attempt. Its client then finds that attempt by a
+   * read, and takes it for done.
+   */
+  private <F> CompletionStage<Outcome<F>> failed(F failure, ReadOutcome state, long untilMillis) {
+    Outcome<F> failed = new Failed<>(failure);
+    if (!writing.identity().isRepeat() || !(state instanceof ReadOutcome.Found found))
+      return CompletableFuture.completedStage(failed);
+    return store
+        .confirm(key, found.siblings(), writing, untilMillis)
+        .thenCompose(
+            why -> why.isPresent() ? refused(why.get()) : CompletableFuture.completedStage(failed));
   }
 
   private static <F> CompletionStage<Outcome<F>> refused(Refusal why) {

@@ -2,6 +2,7 @@ package io.gramme.api.keys;
 
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Reconciliation;
+import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Token;
 import io.gramme.core.datatypes.Operation;
 import io.gramme.core.model.Key;
@@ -11,6 +12,7 @@ import io.gramme.request.consensus.Decision;
 import io.gramme.request.consensus.KeyOperation;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.request.coordination.read.ReadTargets;
@@ -112,6 +114,12 @@ public final class TokenSession implements KeyValue {
   public CompletionStage<RenewalOutcome> renew(Key key, ReadOptions reading, WriteOptions options) {
     CompletionStage<RenewalOutcome> stage = store.renew(key, reading.satisfying(token), options);
     return read(key, stage.thenApply(RenewalOutcome::read)).thenCompose(read -> stage);
+  }
+
+  @Override
+  public CompletionStage<Optional<Refusal>> confirm(
+      Key key, Siblings read, WriteOptions options, long untilMillis) {
+    return store.confirm(key, read, options, untilMillis);
   }
 
   @Override

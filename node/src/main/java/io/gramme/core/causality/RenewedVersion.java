@@ -111,15 +111,4 @@ public final class RenewedVersion {
         && value.expiry().hasPassed(end.millis())
         && value.expiring(end).equals(stored);
   }
-
-  /**
-   * Whether a delete writes after its read. With renewals, it does so also without a value: a
-   * tombstone may be an expired value whose renewal is under way, and only a later time wins
-   * against that.
-   *
-   * @param allowsRenewals whether the bucket of the key can have renewed versions
-   */
-  public static boolean needsTombstone(Siblings read, boolean allowsRenewals) {
-    return !read.isDeleted() || allowsRenewals && read.dataType().isEmpty();
-  }
 }

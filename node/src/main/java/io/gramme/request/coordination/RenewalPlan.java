@@ -14,9 +14,9 @@ import java.util.Optional;
 /**
  * The write of a renewal in a bucket without siblings.
  *
- * @param write the replicas, counts and durability of an ordinary write of the key
- * @param untilMillis the deadline for the replicas, in milliseconds since 1970. It counts from
- *     before the read, so that the version cannot arrive after a later delete is reaped
+ * @param write see {@link MergePlan}
+ * @param renewed the version that was read, if a later expiry is not worth a new one
+ * @param untilMillis see {@link MergePlan}
  */
 public record RenewalPlan(WritePlan write, Version renewed, long untilMillis) {
 
@@ -24,7 +24,7 @@ public record RenewalPlan(WritePlan write, Version renewed, long untilMillis) {
    * Plans the renewal of what a read has returned.
    *
    * @param options with a lifetime above 0, and quorums that the bucket permits
-   * @return empty if there is nothing to write
+   * @return empty if there is no value that expires
    */
   public static Optional<RenewalPlan> of(
       RequestPlanner planner,
@@ -35,12 +35,17 @@ public record RenewalPlan(WritePlan write, Version renewed, long untilMillis) {
       long untilMillis) {
     if (!planner.bucket().allowsRenewedVersions() || read.size() != 1) return Optional.empty();
     Version original = read.versions().get(0);
-    if (!(original.payload() instanceof Value value)) return Optional.empty();
+    if (!(original.payload() instanceof Value value && value.expiry() instanceof Expiry.At))
+      return Optional.empty();
     Value renewed = new Patch.Renewal(options.lifetime()).ifDue(value, time);
-    if (renewed == value
-        || !(planner.write(key, Context.NONE, renewed, options)
-            instanceof RequestPlanner.Plan<WritePlan> write)) return Optional.empty();
-    return RenewedVersion.of(original, ((Expiry.At) renewed.expiry()).millis())
-        .map(version -> new RenewalPlan(write.plan(), version, untilMillis));
+    if (!(planner.write(key, Context.NONE, renewed, options)
+        instanceof RequestPlanner.Plan<WritePlan> write)) return Optional.empty();
+    Version version =
+        RenewedVersion.of(original, ((Expiry.At) renewed.expiry()).millis()).orElse(original);
+    return Optional.of(new RenewalPlan(write.plan(), version, untilMillis));
+  }
+
+  public MergePlan merge() {
+    return new MergePlan(write, Siblings.of(renewed), untilMillis);
   }
 }

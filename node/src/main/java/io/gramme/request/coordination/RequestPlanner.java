@@ -6,12 +6,14 @@ import io.gramme.cluster.buckets.RaisedReplicas;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
+import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.DataTypeUpdate;
 import io.gramme.core.model.Durability;
 import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Payload;
+import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
 import io.gramme.core.quorum.Quorum;
 import io.gramme.core.quorum.Requirement;
@@ -119,6 +121,19 @@ public record RequestPlanner(Ring ring, BucketProperties bucket) {
             policy(),
             sync == SyncOnWrite.ALL ? Durability.SYNC : bucket.durability(),
             syncedReplicas(options, sync, replicas.replicas())));
+  }
+
+  /**
+   * The plan that stores versions again which a read has returned.
+   *
+   * @param untilMillis see {@link MergePlan}
+   */
+  public Planned<MergePlan> confirmation(
+      Key key, Siblings read, WriteOptions options, long untilMillis) {
+    Planned<WritePlan> write = write(key, Context.NONE, new Tombstone(), options);
+    return write instanceof Plan<WritePlan> it
+        ? new Plan<>(new MergePlan(it.plan(), read, untilMillis))
+        : new Impossible<>(((Impossible<WritePlan>) write).why());
   }
 
   /** The primaries in a node's zone, which are preferred as coordinators. Empty without zones. */

@@ -57,7 +57,7 @@ public sealed interface WriteOutcome {
     }
   }
 
-  /** The key does not exist, so the delete wrote nothing. */
+  /** The key had no value to delete. */
   record NothingToDelete() implements WriteOutcome {}
 
   record Refused(Refusal why) implements WriteOutcome {}

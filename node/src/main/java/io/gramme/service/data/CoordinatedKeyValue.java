@@ -20,6 +20,7 @@ import io.gramme.request.consensus.ConsensusPlan;
 import io.gramme.request.consensus.ConsensusRequests;
 import io.gramme.request.consensus.Decision;
 import io.gramme.request.consensus.KeyOperation;
+import io.gramme.request.coordination.MergePlan;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.ReadPlan;
@@ -33,6 +34,7 @@ import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.request.coordination.WritePlan;
 import io.gramme.request.coordination.read.ReadTargets;
 import io.gramme.request.coordination.running.Coordinators;
+import io.gramme.request.coordination.running.MergeCoordinator;
 import io.gramme.service.NodeView;
 import java.time.Duration;
 import java.util.List;
@@ -51,12 +53,16 @@ import org.apache.pekko.actor.typed.ActorSystem;
  */
 public final class CoordinatedKeyValue implements KeyValue {
 
+  /** They take 1 MiB. */
+  private static final int STORED_RENEWALS = 1 << 17;
+
   private final NodeView view;
   private final Planners planners;
   private final ActorRef<Coordinators.Command> coordinators;
   private final ConsensusRequests consensus;
   private final AwaitedRequests awaited;
   private final RequestFigures figures;
+  private final Renewals renewals;
   private final NodeStats stats;
   private final LongSupplier wallMillis;
   private final boolean isMeasured;
@@ -80,6 +86,8 @@ public final class CoordinatedKeyValue implements KeyValue {
     this.consensus = consensus;
     this.figures = new RequestFigures(stats);
     this.awaited = new AwaitedRequests(system);
+    this.renewals =
+        new Renewals(view, coordinators, awaited, stats, new StoredRenewals(STORED_RENEWALS));
     this.stats = stats;
     this.wallMillis = wallMillis;
     this.isMeasured = true;
@@ -95,6 +103,7 @@ public final class CoordinatedKeyValue implements KeyValue {
     this.consensus = other.consensus;
     this.figures = other.figures;
     this.awaited = other.awaited;
+    this.renewals = other.renewals;
     this.stats = other.stats;
     this.wallMillis = other.wallMillis;
     this.isMeasured = isMeasured;
@@ -236,12 +245,31 @@ public final class CoordinatedKeyValue implements KeyValue {
             read -> {
               Optional<RequestPlanner> planner = planners.of(key);
               if (planner.isPresent() && read instanceof ReadOutcome.Found found)
-                return new Renewals(view, coordinators, awaited, stats)
-                    .write(planner.get(), key, found, options, untilMillis);
+                return renewals.write(planner.get(), key, found, options, untilMillis);
               Optional<Refusal> failure =
                   planner.isEmpty() ? Optional.of(planners.notReady()) : Optional.empty();
               return CompletableFuture.completedStage(new RenewalOutcome(read, failure));
             });
+  }
+
+  @Override
+  public CompletionStage<Optional<Refusal>> confirm(
+      Key key, Siblings read, WriteOptions options, long untilMillis) {
+    RequestPlanner.Planned<MergePlan> planned =
+        planners
+            .of(key)
+            .map(it -> it.confirmation(key, read, options, untilMillis))
+            .orElseGet(() -> new Impossible<>(planners.notReady()));
+    if (planned instanceof Impossible<MergePlan> impossible)
+      return CompletableFuture.completedStage(Optional.of(impossible.why()));
+    MergePlan plan = ((Plan<MergePlan>) planned).plan();
+    Duration timeout = Duration.ofMillis(Math.max(1, untilMillis - nowMillis()));
+    return awaited.ask(
+        timeout,
+        Optional.of(new Refusal.TimedOut()),
+        replyTo ->
+            coordinators.tell(
+                MergeCoordinator.confirmation(plan, timeout, options.trace(), replyTo)));
   }
 
   @Override
@@ -268,20 +296,6 @@ public final class CoordinatedKeyValue implements KeyValue {
   }
 
   @Override
-  public CompletionStage<WriteOutcome> update(
-      Key key, ReadOptions reading, Operation operation, WriteOptions options) {
-    return getState(key, reading)
-        .thenCompose(
-            outcome -> {
-              if (outcome instanceof ReadOutcome.Found found)
-                return update(key, found.contextFor(options.identity()), operation, options);
-              return outcome instanceof ReadOutcome.NotFound
-                  ? update(key, Context.NONE, operation, options)
-                  : writeRefused(((ReadOutcome.Refused) outcome).why());
-            });
-  }
-
-  @Override
   public CompletionStage<WriteOutcome> delete(Key key, Context seen, WriteOptions options) {
     Optional<DataType> type = planners.dataType(key);
     if (type.isEmpty()) return write(key, seen, new Tombstone(), options);
@@ -291,17 +305,9 @@ public final class CoordinatedKeyValue implements KeyValue {
 
   @Override
   public CompletionStage<WriteOutcome> delete(Key key, ReadOptions reading, WriteOptions options) {
-    if (planners.isConsistent(key)) return deleteIf(key, Condition.NONE, options);
-    return getState(key, reading)
-        .thenCompose(
-            outcome -> {
-              if (outcome instanceof ReadOutcome.Found found)
-                return deleteFound(
-                    key, found.siblings(), found.contextFor(options.identity()), options);
-              return outcome instanceof ReadOutcome.NotFound
-                  ? CompletableFuture.completedStage(new WriteOutcome.NothingToDelete())
-                  : writeRefused(((ReadOutcome.Refused) outcome).why());
-            });
+    return planners.isConsistent(key)
+        ? deleteIf(key, Condition.NONE, options)
+        : KeyValue.super.delete(key, reading, options);
   }
 
   private CompletionStage<WriteOutcome> write(

@@ -1,9 +1,7 @@
 package io.gramme.service.data;
 
 import io.gramme.core.causality.Context;
-import io.gramme.core.causality.RenewedVersion;
 import io.gramme.core.causality.Siblings;
-import io.gramme.core.datatypes.Operation;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Value;
 import io.gramme.request.consensus.Condition;
@@ -29,16 +27,10 @@ import java.util.concurrent.CompletionStage;
  * finds at most one version. The context of a put or a delete is a condition, and an update is
  * rejected.
  */
-public interface KeyValue {
-
-  /** The clock for the expiry of values, in milliseconds since 1970. */
-  long nowMillis();
+public interface KeyValue extends DerivedWrites {
 
   /** Reads a key. An old counter is a value with its number as text. */
   CompletionStage<ReadOutcome> get(Key key, ReadOptions options);
-
-  /** Reads a key as the replicas store it: an old counter is a state, as other data types are. */
-  CompletionStage<ReadOutcome> getState(Key key, ReadOptions options);
 
   /**
    * The same store, whose reads count in no latency figure. Admission would otherwise slow an
@@ -125,49 +117,4 @@ public interface KeyValue {
    * @param options with a lifetime above 0; the read and the write share its timeout
    */
   CompletionStage<RenewalOutcome> renew(Key key, ReadOptions reading, WriteOptions options);
-
-  /** Whether the bucket of a key has values without siblings, and is not consistent. */
-  boolean allowsRenewedVersions(Key key);
-
-  /**
-   * Updates a key whose bucket has a convergent data type. In the type {@code default}, it
-   * increments an old counter. Before that, and before an update with a lifetime, ask {@link
-   * MarkedFeature#obstacle}.
-   *
-   * @param seen the context of the client's last read; removes concern only what it covers
-   */
-  CompletionStage<WriteOutcome> update(
-      Key key, Context seen, Operation operation, WriteOptions options);
-
-  /** Reads the key, then updates it; removes concern what was read. */
-  CompletionStage<WriteOutcome> update(
-      Key key, ReadOptions reading, Operation operation, WriteOptions options);
-
-  /**
-   * Deletes the versions that {@code seen} covers, without a read. Other versions remain as
-   * siblings of the tombstone.
-   */
-  CompletionStage<WriteOutcome> delete(Key key, Context seen, WriteOptions options);
-
-  /**
-   * Reads the key, then deletes the versions that were read; {@link WriteOutcome.NothingToDelete}
-   * if there is no value.
-   */
-  CompletionStage<WriteOutcome> delete(Key key, ReadOptions reading, WriteOptions options);
-
-  /**
-   * The write of a delete that has read the key; {@link WriteOutcome.NothingToDelete} if it had no
-   * value. If a renewal may be under way, that outcome too follows a new tombstone.
-   *
-   * @param read versions that the read has returned
-   */
-  default CompletionStage<WriteOutcome> deleteFound(
-      Key key, Siblings read, Context seen, WriteOptions options) {
-    if (!read.isDeleted()) return delete(key, seen, options);
-    WriteOutcome absent = new WriteOutcome.NothingToDelete();
-    if (!RenewedVersion.needsTombstone(read, allowsRenewedVersions(key)))
-      return CompletableFuture.completedStage(absent);
-    return delete(key, seen, options)
-        .thenApply(outcome -> outcome instanceof WriteOutcome.Written ? absent : outcome);
-  }
 }

@@ -21,7 +21,8 @@ public final class OldCounters {
     return bucket.type().equals(Bucket.DEFAULT_TYPE);
   }
 
-  static ReadOutcome asValue(Key key, ReadOutcome outcome) {
+  /** What {@link KeyValue#get} returns for an outcome of {@link KeyValue#getState}. */
+  public static ReadOutcome asValue(Key key, ReadOutcome outcome) {
     return outcome instanceof ReadOutcome.Found found && isOldCounter(key, found.siblings())
         ? found.showing(StateAsValue.ofCounter(found.siblings()))
         : outcome;

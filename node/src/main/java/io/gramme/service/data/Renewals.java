@@ -5,13 +5,15 @@ import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Key;
 import io.gramme.core.patch.ChangeTime;
 import io.gramme.platform.stats.NodeStats;
+import io.gramme.request.coordination.MergePlan;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.RenewalPlan;
 import io.gramme.request.coordination.RequestPlanner;
+import io.gramme.request.coordination.Trace;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.running.Coordinators;
-import io.gramme.request.coordination.running.RenewalCoordinator;
+import io.gramme.request.coordination.running.MergeCoordinator;
 import io.gramme.service.NodeView;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,7 +26,8 @@ record Renewals(
     NodeView view,
     ActorRef<Coordinators.Command> coordinators,
     AwaitedRequests awaited,
-    NodeStats stats) {
+    NodeStats stats,
+    StoredRenewals stored) {
 
   /**
    * Continues after the read of a renewal.
@@ -42,28 +45,34 @@ record Renewals(
         RenewalPlan.of(planner, key, found.siblings(), options, time, untilMillis);
     if (plan.isEmpty())
       return CompletableFuture.completedStage(new RenewalOutcome(found, Optional.empty()));
-    long startNanos = System.nanoTime();
     Duration timeout = Duration.ofMillis(Math.max(1, untilMillis - time.nowMillis()));
     Siblings renewed = Siblings.of(plan.get().renewed());
     Context context =
         new Context(renewed.context().join(found.context().seen()), found.context().fastest());
+    return stored
+        .store(plan.get(), merge -> send(merge, timeout, options.trace()))
+        .thenApply(
+            failure ->
+                new RenewalOutcome(
+                    failure.isPresent()
+                        ? found
+                        : new ReadOutcome.Found(renewed, context, found.holders()),
+                    failure));
+  }
+
+  private CompletionStage<Optional<Refusal>> send(MergePlan plan, Duration timeout, Trace trace) {
+    long startNanos = System.nanoTime();
     stats.writes().begin();
     return awaited
         .<Optional<Refusal>>ask(
             timeout,
             Optional.of(new Refusal.TimedOut()),
-            replyTo ->
-                coordinators.tell(
-                    RenewalCoordinator.request(plan.get(), timeout, options.trace(), replyTo)))
+            replyTo -> coordinators.tell(MergeCoordinator.renewal(plan, timeout, trace, replyTo)))
         .thenApply(
             failure -> {
               // The client receives a success in both cases, so no request has failed.
               stats.writes().record(System.nanoTime() - startNanos);
-              return new RenewalOutcome(
-                  failure.isPresent()
-                      ? found
-                      : new ReadOutcome.Found(renewed, context, found.holders()),
-                  failure);
+              return failure;
             });
   }
 }

@@ -4,7 +4,6 @@ import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.HybridTime;
-import io.gramme.core.causality.RenewedVersion;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.causality.WriteIdentity;
@@ -206,16 +205,14 @@ public final class SessionClients implements Clients {
                     read.isDeleted() ? SessionEvent.LOGOUTS_AFTER_EXPIRY : SessionEvent.LOGOUTS, 1);
                 session.loggedOut(read);
               };
-          if (!RenewedVersion.needsTombstone(read, true)) onDone.run();
-          else
-            store.put(
-                session.key,
-                found.context(),
-                new Tombstone(),
-                WriteOptions.defaults(TIMEOUT),
-                outcome -> {
-                  if (outcome instanceof WriteOutcome.Written) onDone.run();
-                });
+          store.put(
+              session.key,
+              found.context(),
+              new Tombstone(),
+              WriteOptions.defaults(TIMEOUT),
+              outcome -> {
+                if (outcome instanceof WriteOutcome.Written) onDone.run();
+              });
         });
   }
 

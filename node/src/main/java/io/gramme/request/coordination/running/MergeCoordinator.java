@@ -1,67 +1,92 @@
 package io.gramme.request.coordination.running;
 
-import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Durability;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.quorum.Requirement;
 import io.gramme.core.quorum.Tally;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
+import io.gramme.request.coordination.MergePlan;
 import io.gramme.request.coordination.Refusal;
-import io.gramme.request.coordination.RenewalPlan;
 import io.gramme.request.coordination.Trace;
 import io.gramme.request.coordination.WritePlan;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
- * Sends a renewed version to the primaries, and counts their responses. It uses no fallback,
- * because a hint could outlive a reaped delete. Repair brings the version to a primary that has
- * missed it.
+ * Sends the versions of a {@link MergePlan} to the primaries, and counts their responses. It uses
+ * no fallback, because a hint could outlive a reaped delete. Repair brings them to a primary that
+ * has missed them.
  */
-public final class RenewalCoordinator implements Coordinator {
+public final class MergeCoordinator implements Coordinator {
 
   private final RequestHost host;
   private final RequestScope scope;
-  private final RenewalPlan plan;
+  private final MergePlan plan;
   private final WritePlan write;
+  private final Duration patience;
   private final Consumer<Optional<Refusal>> callback;
   private Tally tally;
   private boolean isFinished;
 
   /**
-   * The request for the node's coordinators.
+   * The request of a renewal. Its client has the value already, so it waits for a silent primary
+   * only for a short time.
    *
    * @param callback receives once why too few primaries have stored the version; empty on success
    */
-  public static Coordinators.Run request(
-      RenewalPlan plan, Duration timeout, Trace trace, Consumer<Optional<Refusal>> callback) {
+  public static Coordinators.Run renewal(
+      MergePlan plan, Duration timeout, Trace trace, Consumer<Optional<Refusal>> callback) {
+    return request(plan, timeout, trace, RequestScope::replicaTimeout, callback);
+  }
+
+  /**
+   * The same for a request that fails without its quorum, and therefore waits until its timeout.
+   */
+  public static Coordinators.Run confirmation(
+      MergePlan plan, Duration timeout, Trace trace, Consumer<Optional<Refusal>> callback) {
+    return request(plan, timeout, trace, RequestScope::timeout, callback);
+  }
+
+  private static Coordinators.Run request(
+      MergePlan plan,
+      Duration timeout,
+      Trace trace,
+      Function<RequestScope, Duration> patience,
+      Consumer<Optional<Refusal>> callback) {
     return new Coordinators.Run(
         timeout,
-        plan.write().payloadBytes(),
+        plan.versions().memoryBytes(),
         trace,
-        (host, scope) -> new RenewalCoordinator(host, scope, plan, callback),
+        (host, scope) -> new MergeCoordinator(host, scope, plan, patience.apply(scope), callback),
         why -> callback.accept(Optional.of(why)));
   }
 
-  private RenewalCoordinator(
+  private MergeCoordinator(
       RequestHost host,
       RequestScope scope,
-      RenewalPlan plan,
+      MergePlan plan,
+      Duration patience,
       Consumer<Optional<Refusal>> callback) {
     this.host = host;
     this.scope = scope;
     this.plan = plan;
     this.write = plan.write();
+    this.patience = patience;
     this.callback = callback;
-    tally = write.newTally();
+    // An ordinary write waits for its coordinating replica, whatever its counts.
+    List<Tally.Need> needs = new ArrayList<>(write.needs());
+    needs.add(new Tally.Need(Requirement.W, 1));
+    tally = Tally.of(needs, write.primaries().size(), write.replicas().groups());
   }
 
-  /** The client has its value already, so it waits for a silent primary only for a short time. */
   @Override
   public void begin() {
-    Duration time = Collections.min(List.of(scope.replicaTimeout(), scope.timeout()));
+    Duration time = Collections.min(List.of(patience, scope.timeout()));
     host.startTimer(TIMER, new RequestEvent.TimeoutPassed(), time);
     long number = scope.numberOf(0);
     var merge =
@@ -70,7 +95,7 @@ public final class RenewalCoordinator implements Coordinator {
             write.partition(),
             write.replicas().stamp(),
             write.key(),
-            Siblings.of(plan.renewed()),
+            plan.versions(),
             write.policy(),
             VnodeProtocol.MergeCause.WRITE,
             write.durabilityOfCoordinator(),
@@ -79,8 +104,8 @@ public final class RenewalCoordinator implements Coordinator {
     Tally asked = tally;
     for (NodeId primary : write.primaries()) {
       if (scope.reach().reachable().contains(primary)
-          && scope.hasRoomFor(primary, number, write.payloadBytes())) {
-        scope.trace().note("asked", primary, "to store the renewal");
+          && scope.hasRoomFor(primary, number, plan.versions().memoryBytes())) {
+        scope.trace().note("asked", primary, "to store the versions");
         scope.send(primary, merge);
       } else {
         asked = asked.fail(write.primaries().indexOf(primary));
@@ -97,7 +122,7 @@ public final class RenewalCoordinator implements Coordinator {
     count(reply instanceof VnodeProtocol.Stored ? tally.agree(slot, isDurable) : tally.fail(slot));
   }
 
-  /** A renewal is never forwarded. */
+  /** A merge is never forwarded. */
   @Override
   public void onForwardAnswered(CoordinationProtocol.WriteAnswered answer) {}
 
@@ -127,9 +152,10 @@ public final class RenewalCoordinator implements Coordinator {
     return isFinished;
   }
 
+  /** Without a quorum, it still waits for the primaries that it has asked. */
   private void count(Tally next) {
     tally = next;
-    if (tally.status() != Tally.Status.PENDING)
+    if (tally.status() == Tally.Status.REACHED || !tally.isOpen())
       finish(tally.outOfReach().map(shortfall -> Refusal.of(Optional.of(shortfall))));
   }
 
