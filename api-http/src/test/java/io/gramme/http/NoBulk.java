@@ -38,6 +38,21 @@ final class NoBulk implements BulkRecords {
   }
 
   @Override
+  public CompletionStage<Map<Key, Siblings>> readConfirmed(List<Key> keys) {
+    return read(keys);
+  }
+
+  @Override
+  public CompletionStage<Boolean> confirm(List<RecordBatch.Item> read, long readMillis) {
+    return CompletableFuture.completedStage(true);
+  }
+
+  @Override
+  public CompletionStage<Optional<Range>> confirmDeletes(Start start) {
+    return read(start);
+  }
+
+  @Override
   public CompletionStage<Optional<Range>> read(Start start) {
     return CompletableFuture.completedStage(Optional.empty());
   }

@@ -364,10 +364,11 @@ public final class Bucket<T> {
 
   /**
    * Extends the lifetime of a value to that of the {@link Options#expiring options} or the bucket.
-   * It never creates a key, undoes a write or delete, or shortens a lifetime. The node writes only
-   * if the expiry would move by at least a tenth of the lifetime.
+   * It never creates a key, undoes a write or delete, or shortens a lifetime. The expiry moves only
+   * if that gains at least a tenth of the lifetime.
    *
    * @return whether the key has a value
+   * @throws UnavailableException also if too few primaries have stored the expiry
    * @throws RefusedRequestException also without a lifetime, and in a bucket with siblings
    * @throws UnsupportedRequestException if a node has a version without renewals
    */

@@ -25,8 +25,15 @@ record PatchOperations<T>(BucketOperations<T> bucket, Limits limits, Options opt
   private static final Header INCREMENT =
       new BasicHeader("Content-Type", "application/vnd.gramme.increment");
 
+  /** The warning of a renewal that lacks its quorum. Its response has the value all the same. */
+  private static final String NOT_EXTENDED = "the TTL may not be extended";
+
   boolean renew(Name key) {
-    return hasValue(send(key, List.of(), PreparedRequest.NO_BODY, false));
+    Response response = send(key, List.of(), PreparedRequest.NO_BODY, false);
+    Optional<String> warning = response.header("x-gramme-warning");
+    if (warning.filter(it -> it.contains(NOT_EXTENDED)).isPresent())
+      throw new UnavailableException(warning.get(), true);
+    return hasValue(response);
   }
 
   Found<T> getAndRenew(Name key) {

@@ -72,6 +72,20 @@ class ConditionalWriteTest {
     assertThat(ann.asked).extracting(Asked::method).containsExactly("PUT", "PUT", "GET");
   }
 
+  /** A read also returns a write that only one replica has. */
+  @Test
+  void mayHaveSucceededWhenOnlyAReadShowsOwnWrite() {
+    AtomicReference<String> stored = new AtomicReference<>();
+    ann.answering(
+        asked -> {
+          if (asked.method().equals("GET")) return siblings(stored.get());
+          return stored.compareAndSet(null, sent(MARK)) ? FakeNode.CUT : Answer.of(500, "failed\n");
+        });
+    assertThatExceptionOfType(UnavailableException.class)
+        .isThrownBy(() -> notes.putIfAbsent("monday", "milk"))
+        .matches(UnavailableException::mayHaveSucceeded);
+  }
+
   private static Answer siblings(String... marks) {
     StringBuilder body = new StringBuilder();
     for (String each : marks) body.append("\r\n--X\r\n" + MARK + ": " + each + "\r\n\r\nmilk");

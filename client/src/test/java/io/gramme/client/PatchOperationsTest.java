@@ -51,6 +51,18 @@ class PatchOperationsTest {
       assertThatExceptionOfType(RefusedRequestException.class).isThrownBy(each);
   }
 
+  @Test
+  void failsRenewalWithoutQuorumUnlessItAlsoReads() {
+    ann.answering(
+        FakeNode.Answer.of(200, "1")
+            .with("X-Riak-Vclock", "c")
+            .with("X-Gramme-Warning", "the TTL may not be extended: w"));
+    assertThatExceptionOfType(UnavailableException.class)
+        .isThrownBy(() -> bucket.renew("k"))
+        .matches(UnavailableException::mayHaveSucceeded);
+    assertThat(bucket.getAndRenew("k").value()).isPresent();
+  }
+
   /** A consistent type would reject a request that is marked as a repeat. */
   @Test
   void repeatsRenewalAfterUnknownOutcomeWithoutIdentity() {

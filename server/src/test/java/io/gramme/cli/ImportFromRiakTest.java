@@ -7,6 +7,7 @@ import static io.gramme.pb.PbConnection.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.gramme.cli.importing.ImportOptions;
 import io.gramme.cli.riak.RiakOptions;
 import io.gramme.cli.riak.RiakSource;
 import io.gramme.cli.session.ObjectRequest;
@@ -27,8 +28,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -244,6 +247,38 @@ class ImportFromRiakTest {
 
   private List<String> rejected() throws IOException {
     return Files.readAllLines(state.resolve("rejected.jsonl"));
+  }
+
+  /**
+   * The list of the ring omits a key whose delete by an earlier run has failed at most replicas.
+   */
+  @Test
+  void confirmsDeletedKeysOfACopiedBucket() throws Exception {
+    riak.change(LocalRing.put("/buckets/swept/keys/k", "1"));
+    var options =
+        new RiakOptions(
+            riakAddress,
+            List.of(),
+            List.of("swept"),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    AtomicBoolean hasConfirmed = new AtomicBoolean();
+    MirrorPair.Network recording =
+        (node, request, client) -> {
+          if (request.path().contains("/swept/ranges?confirm=true")) hasConfirmed.set(true);
+          return client.exchange(node, request);
+        };
+
+    ImportRun run =
+        ImportRun.of(
+            new MirrorPair.Client(recording, LocalRing.CLIENT),
+            ring,
+            new ImportOptions(state, OptionalInt.empty(), false, false),
+            folder -> RiakSource.open(options, folder, Console.silent()));
+
+    assertThat(run.out()).as(run.err()).isEqualTo("1 key: 1 copied.");
+    assertThat(hasConfirmed).isTrue();
   }
 
   private ImportRun copy(String bucket, String... types) {

@@ -38,7 +38,8 @@ record MirrorPair(LocalRing source, LocalRing target, Path state, List<String> s
     private static final long serialVersionUID = 1;
   }
 
-  private record Client(Network network, NodeClient client) implements NodeClient {
+  /** A client whose requests pass a network. */
+  record Client(Network network, NodeClient client) implements NodeClient {
     @Override
     public NodeClient with(ConnectionOptions options) {
       return new Client(network, client.with(options));

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -93,6 +94,25 @@ class MirrorStopsTest {
     assertRejected(pair.run("--once"), "has taken the place");
     successor.once();
     pair.assertEqualExports();
+  }
+
+  /** A list of the target omits a key whose delete has failed at most replicas. */
+  @Test
+  void confirmsEqualAndDeletedKeysInAResynchronization() {
+    pair.once();
+    List<String> paths = new CopyOnWriteArrayList<>();
+    MirrorPair.Network recording =
+        (node, request, client) -> {
+          if (request.path().startsWith(BUCKET + "/")) paths.add(request.path());
+          return client.exchange(node, request);
+        };
+
+    assertThat(pair.with(folder.resolve("new")).run(recording, "--once", "--resync").exit())
+        .isZero();
+
+    assertThat(paths)
+        .anyMatch(it -> it.matches(".*/records\\?.*confirm=true.*"))
+        .anyMatch(it -> it.contains("/ranges?confirm=true"));
   }
 
   @Test

@@ -17,6 +17,7 @@ import io.gramme.http.object.RefusalResponse;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.Refusal;
+import io.gramme.service.backup.RecordBatch;
 import io.gramme.service.backup.RecordPage;
 import io.gramme.service.bulk.BulkRecords;
 import io.gramme.service.data.KeyValue;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Reads many keys of a bucket with one request, for import and export. A quorum of primaries
@@ -69,7 +71,7 @@ public final class RecordsResource {
 
   /**
    * {@code GET .../records?names=BASE64URL}, or {@code POST} with the names as its body: a {@link
-   * RecordPage}.
+   * RecordPage}. With {@code confirm=true}, a write quorum has synced each of its records.
    */
   public DeferredResponse deferred(Request request, BucketPath path) {
     if (!request.isRead() && !request.method().equals("POST"))
@@ -83,7 +85,8 @@ public final class RecordsResource {
       long nowMillis = store.nowMillis();
       if (keys.size() < MIN_BULK_KEYS) return read(request, keys, options, Map.of(), nowMillis);
       return new DeferredResponse.LaterAny(
-          bulk.read(keys).thenApply(agreed -> read(request, keys, options, agreed, nowMillis)));
+          (confirms(request) ? bulk.readConfirmed(keys) : bulk.read(keys))
+              .thenApply(agreed -> read(request, keys, options, agreed, nowMillis)));
     } catch (MalformedBytesException malformed) {
       return DeferredResponse.now(
           Response.text(400, "names is no list of keys: " + malformed.getMessage() + "\n"));
@@ -106,18 +109,43 @@ public final class RecordsResource {
         (place, timeout) ->
             known.containsKey(keys.get(place))
                 ? CompletableFuture.completedStage(
-                    new Read(known.get(keys.get(place)), Optional.empty()))
-                : store.getState(keys.get(place), options.within(timeout)).thenApply(Read::of),
-        reads -> CompletableFuture.completedStage(page(reads, nowMillis)));
+                    new Read(known.get(keys.get(place)), Optional.empty(), Optional.empty()))
+                : store
+                    .getState(keys.get(place), options.within(timeout))
+                    .thenApply(it -> Read.of(keys.get(place), it)),
+        reads ->
+            confirms(request)
+                ? confirmedPage(reads, nowMillis)
+                : CompletableFuture.completedStage(page(reads, nowMillis)));
   }
 
-  private record Read(Siblings siblings, Optional<Refusal> refusal) implements KeyWindow.Result {
+  private static boolean confirms(Request request) {
+    return request.query().has("confirm", "true");
+  }
 
-    static Read of(ReadOutcome outcome) {
+  private CompletionStage<Response> confirmedPage(Queue<Read> reads, long nowMillis) {
+    return bulk.confirm(reads.stream().flatMap(it -> it.single().stream()).toList(), nowMillis)
+        .thenApply(
+            isConfirmed -> isConfirmed ? page(reads, nowMillis) : RangesResource.unconfirmed());
+  }
+
+  /**
+   * @param single the versions of a key that had a read of its own, in a form that replicas may
+   *     store
+   */
+  private record Read(
+      Siblings siblings, Optional<RecordBatch.Item> single, Optional<Refusal> refusal)
+      implements KeyWindow.Result {
+
+    static Read of(Key key, ReadOutcome outcome) {
       if (outcome instanceof ReadOutcome.Found found)
-        return new Read(found.withHidden(), Optional.empty());
+        return new Read(
+            found.withHidden(),
+            Optional.of(new RecordBatch.Item(key, found.siblings())),
+            Optional.empty());
       return new Read(
           Siblings.NONE,
+          Optional.empty(),
           outcome instanceof ReadOutcome.NotFound
               ? Optional.empty()
               : Optional.of(((ReadOutcome.Refused) outcome).why()));

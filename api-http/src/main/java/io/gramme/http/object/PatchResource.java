@@ -107,6 +107,7 @@ public record PatchResource(KeyValue store, Buckets buckets, Limits limits) {
             : shown
                 .withoutBody(version, Representation.contentType(version))
                 .with("ETag", Tag.of(version.dot()).quoted());
+    // The Java client and the command line recognize the beginning of this warning.
     return outcome
         .failure()
         .map(why -> "the TTL may not be extended: " + new RefusalText(why).sentence())

@@ -59,8 +59,8 @@ final class DataParameters {
       case ITSELF, KEYS -> OF_LISTS.contains(name) || OF_KEYS.contains(name);
       case BATCH, DATATYPES -> OF_KEYS.contains(name);
       case CHANGES -> OF_FEEDS.contains(name);
-      case RECORDS -> name.equals("names");
-      case RANGES -> name.equals("partition") || name.equals("after");
+      case RECORDS -> name.equals("names") || name.equals("confirm");
+      case RANGES -> name.equals("partition") || name.equals("after") || name.equals("confirm");
       case INDEXES -> name.equals("quorum");
       case PROPERTIES, PERMISSIONS -> false;
     };

@@ -29,10 +29,18 @@ record BucketCopy(
     }
   }
 
+  /** A run that writes also equal keys seldom needs a confirmation of what it has read. */
   @Override
   public List<Outcome> onKeys(List<Loaded> keys) {
+    return copy(keys, situation.existing() != ExistingKeys.REWRITE);
+  }
+
+  private List<Outcome> copy(List<Loaded> keys, boolean confirms) {
+    List<Key> names = keys.stream().map(it -> it.entry().key()).toList();
     RecordPage page =
-        records.read(target.bucket(), keys.stream().map(it -> it.entry().key()).toList());
+        confirms
+            ? records.readConfirmed(target.bucket(), names)
+            : records.read(target.bucket(), names);
     KeyVersions run = new KeyVersions(writer, page.nowMillis());
     List<Outcome> outcomes = new ArrayList<>();
     List<Write> writes = new ArrayList<>();
@@ -40,8 +48,9 @@ record BucketCopy(
       Item.Entry entry = keys.get(i).entry();
       try {
         KeyChange change = change(keys.get(i), page.records().get(i), run);
-        if (change.versions().isEmpty()) outcomes.add(Outcome.of(entry, change.kind(), ""));
-        else writes.add(new Write(entry, change));
+        if (!change.versions().isEmpty()) writes.add(new Write(entry, change));
+        else if (confirms) outcomes.add(Outcome.of(entry, change.kind(), ""));
+        else return copy(keys, true);
       } catch (RejectedKeyException e) {
         outcomes.add(Outcome.of(entry, Kind.REJECTED, e.getMessage()));
       }

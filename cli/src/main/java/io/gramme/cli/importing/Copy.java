@@ -81,6 +81,11 @@ final class Copy implements Mode {
   }
 
   @Override
+  public boolean writes() {
+    return true;
+  }
+
+  @Override
   public long begin() {
     for (Item.Properties type : source.declaredTypes())
       new SourceProperties(properties, type).requireNoLoss();

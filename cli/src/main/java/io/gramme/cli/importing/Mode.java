@@ -45,4 +45,9 @@ interface Mode {
    * @param named the buckets that the source has named
    */
   void forEachSweptBucket(Set<Bucket> named, Consumer<Bucket> action);
+
+  /** Whether it changes the ring. */
+  default boolean writes() {
+    return false;
+  }
 }

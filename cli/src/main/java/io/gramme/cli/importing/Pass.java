@@ -114,10 +114,15 @@ final class Pass implements AutoCloseable {
     ring.forEachKey(
         bucket,
         keys -> {
-          for (Key key : keys) if (returned.add(key)) add(entryOf(key));
+          addUnreturned(keys);
           meter.count(
               "listing " + bucket.name().text() + " here", listed.addAndGet(keys.size()), KEYS);
         });
+    if (mode.writes()) ring.confirmDeletes(bucket, this::addUnreturned);
+  }
+
+  private void addUnreturned(List<Key> keys) {
+    for (Key key : keys) if (returned.add(key)) add(entryOf(key));
   }
 
   private Item.Entry entryOf(Key key) {

@@ -13,9 +13,11 @@ import io.gramme.cli.session.ObjectPath;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.terminal.Console;
 import io.gramme.core.codec.PercentCode;
+import io.gramme.core.model.Blob;
 import io.gramme.core.model.Excerpt;
 import io.gramme.core.model.Key;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import org.apache.hc.core5.http.HttpStatus;
@@ -98,7 +100,7 @@ public final class BucketCommands {
         emptying.run(
             keys(ring, bucket, parsed),
             hasRanges ? count : () -> counted.orElseGet(count),
-            !parsed.has(PREFIX.name()));
+            prefixOf(parsed).map(PercentCode::decode).orElse(Blob.EMPTY));
     String done = "Deleted " + emptying.deletedText() + " of " + subject;
     if (parsed.has(RESET.name())) {
       NodeResponse reset = TypeCommands.reset(session, bucket.propertiesPath());
@@ -126,17 +128,18 @@ public final class BucketCommands {
   private static QueryResults keys(
       FailoverSession ring, ObjectPath bucket, ParsedArguments parsed) {
     String path =
-        parsed
-            .option(PREFIX.name())
-            .map(
-                it ->
-                    bucket.indexesPath()
-                        + rangeOf(ObjectPath.encoded(it, parsed.has(KeyCommands.ENCODED.name()))))
-            .orElse(bucket.allKeysPath());
+        prefixOf(parsed).map(it -> bucket.indexesPath() + rangeOf(it)).orElse(bucket.allKeysPath());
     return new QueryResults(
         ring,
         path + KeyCommands.queryOfQuorum(parsed, ""),
         "The keys of " + bucket + " cannot be listed");
+  }
+
+  /** The prefix, percent-encoded. */
+  private static Optional<String> prefixOf(ParsedArguments parsed) {
+    return parsed
+        .option(PREFIX.name())
+        .map(it -> ObjectPath.encoded(it, parsed.has(KeyCommands.ENCODED.name())));
   }
 
   /** An empty prefix is probably a variable that is not set, and would select all keys. */

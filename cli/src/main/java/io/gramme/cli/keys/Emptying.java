@@ -2,8 +2,11 @@ package io.gramme.cli.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
+import io.gramme.cli.records.DeletedKeys;
 import io.gramme.cli.records.RingRanges;
 import io.gramme.cli.session.FailoverSession;
 import io.gramme.cli.session.NodeResponse;
@@ -15,6 +18,8 @@ import io.gramme.cli.session.Retries;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.ProgressMeter;
+import io.gramme.core.codec.PercentCode;
+import io.gramme.core.model.Blob;
 import io.gramme.core.model.Excerpt;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +36,7 @@ final class Emptying {
   private final String storedKeys;
   private final BatchRequests batches;
   private final RingRanges ranges;
+  private final DeletedKeys deletedKeys;
   private final Console console;
 
   /** Without the keys of ranges. */
@@ -43,6 +49,7 @@ final class Emptying {
     this.storedKeys = bucket.keysPath() + "?keys=true&encoded=true&max=" + BatchRequests.MAX_KEYS;
     this.batches = new BatchRequests(ring, bucket, "?encoded=true&pr=quorum");
     this.ranges = new RingRanges(ring::sendOnce, bucket);
+    this.deletedKeys = new DeletedKeys(ring::send, bucket);
     this.console = console;
   }
 
@@ -67,10 +74,10 @@ final class Emptying {
    * Deletes the results of a query, and returns the number of all deleted keys.
    *
    * @param count counts the results
-   * @param isWhole whether the query has all keys of the bucket
+   * @param prefix the beginning of the keys of the query; empty for the whole bucket
    * @throws StoppedException unless every listed key is deleted
    */
-  long run(QueryResults keys, LongSupplier count, boolean isWhole) {
+  long run(QueryResults keys, LongSupplier count, Blob prefix) {
     ProgressMeter meter = console.meter();
     long total = 0;
     try {
@@ -79,7 +86,8 @@ final class Emptying {
         meter.show("deleting", deleted, total, "keys");
         delete(keys.nextValues(Long.MAX_VALUE).stream().map(Emptying::deleteOf).toList());
       }
-      if (isWhole && changed == 0) deleteHidden();
+      if (prefix.size() == 0 && changed == 0) deleteHidden();
+      if (changed == 0) confirmDeletes(prefix);
       if (changed > 0)
         throw new StoppedException(
             Exit.REFUSED,
@@ -129,6 +137,25 @@ final class Emptying {
     } finally {
       deleted = counted;
     }
+  }
+
+  /** The node confirms only at primaries. A key that it leaves is deleted as a client does. */
+  private void confirmDeletes(Blob prefix) {
+    long counted = deleted;
+    try {
+      deletedKeys.confirm(prefix, this::deleteIfAbsent);
+    } finally {
+      deleted = counted;
+    }
+  }
+
+  private void deleteIfAbsent(List<Blob> names) {
+    for (List<Blob> some : Lists.partition(names, BatchRequests.MAX_KEYS))
+      delete(
+          deletesOfAbsent(
+              some.stream()
+                  .<JsonNode>map(it -> TextNode.valueOf(PercentCode.encode(it)))
+                  .toList()));
   }
 
   private void delete(List<ObjectNode> page) {

@@ -22,6 +22,7 @@ public final class PatchCommands {
 
   private static final Option PRINT = Option.flag("--print", "Print the value, as get does.");
   private static final String NUMBER = "number";
+  private static final String NOT_EXTENDED = "the TTL may not be extended";
 
   private PatchCommands() {}
 
@@ -36,8 +37,7 @@ public final class PatchCommands {
                 + " shortens a TTL.",
             "renew --type shop --expires-in 1800 --print sessions/4f2a",
             List.of(KeyCommands.KEY),
-            (session, parsed) ->
-                described("Renewed", send(session, parsed, request(parsed)), parsed),
+            PatchCommands::extend,
             new KeyCommands.ValueFormatter())
         .with(lifetime("The TTL from now (default: that of the bucket)."), PRINT)
         .with(KeyCommands.TYPE, KeyCommands.TIMEOUT, KeyCommands.ENCODED);
@@ -75,6 +75,18 @@ public final class PatchCommands {
 
   private static Option lifetime(String summary) {
     return new Option(KeyCommands.EXPIRES_IN.name(), "SECONDS", summary);
+  }
+
+  /** With {@code --print}, the value is the result, also if the renewal lacks its quorum. */
+  private static NodeResponse extend(NodeSession session, ParsedArguments parsed)
+      throws NodeUnreachableException {
+    ObjectResponse response = send(session, parsed, request(parsed));
+    boolean lacksQuorum = response.warnings().stream().anyMatch(it -> it.startsWith(NOT_EXTENDED));
+    return lacksQuorum && !parsed.has(PRINT.name())
+        ? NodeResponse.text(
+            HttpStatus.SC_SERVICE_UNAVAILABLE,
+            "Too few primaries have stored the renewal. Run the command again.")
+        : described("Renewed", response, parsed);
   }
 
   private static NodeResponse merge(NodeSession session, ParsedArguments parsed)

@@ -101,6 +101,9 @@ final class BucketRound {
     while (after.lists() != Unlisted.NONE && budget.room() > 0) {
       Site site = after.lists() == Unlisted.TARGET ? link.target() : link.source();
       KeyPage page = site.records().keys(bucket, after.continuation(), budget.room());
+      // The list omits a key whose delete by an earlier round has missed its quorum.
+      if (after.lists() == Unlisted.TARGET && page.continuation().isEmpty())
+        site.records().confirmDeletes(bucket, listedBefore -> {});
       budget.spend(page.keys());
       page.keys().stream().filter(key -> !changed.contains(key)).forEach(listed::add);
       after = after.afterPage(page.continuation());

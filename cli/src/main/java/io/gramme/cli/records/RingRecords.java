@@ -39,6 +39,7 @@ import org.apache.hc.core5.http.HttpStatus;
  */
 public final class RingRecords {
 
+  private static final String CONFIRM = "confirm=true";
   private static final int NAMES_PER_PAGE = 10_000;
 
   /** The names of a request and its bucket are encoded in its target, which has at most 32 KiB. */
@@ -197,11 +198,31 @@ public final class RingRecords {
    * and a small one follows if it fails.
    */
   public RecordPage read(Bucket bucket, List<Key> keys) {
+    return read(bucket, keys, false);
+  }
+
+  /**
+   * The same for a command that takes an equal key for written. A read also returns what a failed
+   * write has left at one replica, so the node first brings each record to its write quorum.
+   */
+  public RecordPage readConfirmed(Bucket bucket, List<Key> keys) {
+    return read(bucket, keys, true);
+  }
+
+  /** See {@link DeletedKeys#confirm}. */
+  public void confirmDeletes(Bucket bucket, Consumer<List<Key>> others) {
+    new DeletedKeys(this::send, RingProperties.path(Scope.of(bucket)))
+        .confirm(
+            Blob.EMPTY,
+            names -> others.accept(names.stream().map(it -> new Key(bucket, it)).toList()));
+  }
+
+  private RecordPage read(Bucket bucket, List<Key> keys, boolean confirms) {
     if (keys.size() > RecordBatch.SLICE_ITEMS && readsMany) {
       List<Key> many = fitting(keys, RecordBatch.MAX_ITEMS, MAX_POSTED_NAME_BYTES);
       ObjectResponse response =
           exchange(
-              ObjectRequest.of("POST", path(bucket) + "/records")
+              ObjectRequest.of("POST", path(bucket) + "/records" + (confirms ? "?" + CONFIRM : ""))
                   .with("Content-Type", "application/octet-stream")
                   .with(RecordPage.request(many)));
       if (response.isDone()) return pageOf(response.body(), Scope.of(bucket), many);
@@ -209,7 +230,8 @@ public final class RingRecords {
     }
     List<Key> few = fitting(keys, RecordBatch.SLICE_ITEMS, MAX_NAME_BYTES);
     Scope scope = Scope.of(bucket);
-    return pageOf(get("read", scope, recordsPath(bucket, few)).body(), scope, few);
+    String path = recordsPath(bucket, few) + (confirms ? "&" + CONFIRM : "");
+    return pageOf(get("read", scope, path).body(), scope, few);
   }
 
   private RecordPage pageOf(byte[] body, Scope scope, List<Key> first) {
@@ -288,8 +310,12 @@ public final class RingRecords {
   }
 
   private ObjectResponse send(String path) {
+    return send(ObjectRequest.of("GET", path));
+  }
+
+  private ObjectResponse send(ObjectRequest request) {
     return retries.of(
-        () -> exchange(ObjectRequest.of("GET", path)),
+        () -> exchange(request),
         each -> each.status() == HttpStatus.SC_SERVICE_UNAVAILABLE,
         NodeResponse::of);
   }

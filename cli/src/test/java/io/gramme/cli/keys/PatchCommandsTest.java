@@ -23,6 +23,13 @@ class PatchCommandsTest {
   }
 
   @Test
+  void renewFailsWithoutQuorum() {
+    runner.nodes.respond(
+        KEY, response(204, "", "x-gramme-warning", "the TTL may not be extended: w"));
+    assertThat(runner.run("renew", "b/k")).isEqualTo(3);
+  }
+
+  @Test
   void patchPrintsTheNewValue() {
     runner.nodes.respond(KEY + "?returnbody=true", response(200, "{\"a\":1,\"b\":2}"));
     assertThat(runner.run("patch", "b/k", "{\"a\":1}", "--print")).isZero();

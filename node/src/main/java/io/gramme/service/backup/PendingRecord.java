@@ -3,6 +3,8 @@ package io.gramme.service.backup;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
+import io.gramme.core.merkle.EntryDigest;
+import io.gramme.core.merkle.LeafEntry;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Durability;
 import io.gramme.core.model.Excerpt;
@@ -79,6 +81,15 @@ final class PendingRecord {
 
   ReplicaSet replicas() {
     return replicas;
+  }
+
+  int partition() {
+    return partition;
+  }
+
+  /** The entry of a replica that stores exactly this record. */
+  LeafEntry entry() {
+    return new LeafEntry(item.key(), EntryDigest.of(item.key(), item.siblings()).digest());
   }
 
   Merge merge(long request, long deadlineMillis, ActorRef<VnodeProtocol.Reply> replyTo) {

@@ -91,7 +91,7 @@ public record RecordImport(
                   terms,
                   left -> rounds.apply(batch, left).thenApply(this::conditionalResult)));
     Supplier<CompletionStage<AdminResult>> merges =
-        () -> within(TIMEOUT, terms, left -> all(records, left));
+        () -> within(TIMEOUT, terms, left -> all(records, terms.isConfirmation(), left));
     return using(
         MarkedFeature.OLD_COUNTERS,
         batch.items().stream().anyMatch(BucketFit::isOldCounter),
@@ -145,20 +145,22 @@ public record RecordImport(
   }
 
   /** The request counts no bytes, because the port has reserved those of the batch or range. */
-  private CompletionStage<AdminResult> all(List<PendingRecord> records, Duration timeout) {
+  private CompletionStage<AdminResult> all(
+      List<PendingRecord> records, boolean isConfirmation, Duration timeout) {
     CompletableFuture<AdminResult> result = new CompletableFuture<>();
-    Runnable onEnded = () -> result.complete(result(records));
+    Runnable onEnded = () -> result.complete(result(records, isConfirmation));
     coordinators.tell(
         new Coordinators.Run(
             timeout,
             0,
             Trace.NONE,
-            (host, request) -> new ImportCoordinator(host, request, records, onEnded),
+            (host, request) ->
+                new ImportCoordinator(host, request, records, isConfirmation, onEnded),
             why -> result.complete(new AdminResult.NoAnswer("this node, which is overloaded,"))));
     return result;
   }
 
-  private AdminResult result(List<PendingRecord> records) {
+  private AdminResult result(List<PendingRecord> records, boolean isConfirmation) {
     List<PendingRecord> incomplete = records.stream().filter(PendingRecord::isIncomplete).toList();
     List<RequireRepair> repairs =
         incomplete.stream().flatMap(PendingRecord::repairs).distinct().toList();
@@ -166,7 +168,7 @@ public record RecordImport(
     Optional<PendingRecord> failed =
         incomplete.stream().filter(each -> !each.hasQuorum()).findFirst();
     if (failed.isPresent()) return failed.get().failure();
-    counter.accept(records.size());
+    if (!isConfirmation) counter.accept(records.size());
     return imported(
         records.size(),
         repairs.stream().map(each -> each.target().value()).distinct().sorted().toList());

@@ -12,6 +12,7 @@ import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.quorum.Quorum;
+import io.gramme.core.quorum.Tally;
 import io.gramme.core.ring.Ring;
 import io.gramme.replica.vnode.protocol.BundleProtocol;
 import io.gramme.replica.vnode.protocol.RangeProtocol;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -106,6 +108,11 @@ public final class BulkReads {
    * @param callback receives once the keys on which a quorum agrees
    */
   public Coordinators.Run ofKeys(List<Key> keys, Consumer<Map<Key, Siblings>> callback) {
+    return ofStoredKeys(keys, stored -> callback.accept(asRead(stored)));
+  }
+
+  /** The same with the versions as the replicas store them. */
+  Coordinators.Run ofStoredKeys(List<Key> keys, Consumer<Map<Key, Siblings>> callback) {
     int[] partitions = keys.stream().mapToInt(node.ring()::partitionOf).toArray();
     Map<Integer, ReplicaSet> byPartition = new HashMap<>();
     List<ReplicaSet> replicas = new ArrayList<>();
@@ -114,7 +121,7 @@ public final class BulkReads {
     int recordBytes =
         Math.min(RangeProtocol.MAX_RECORD_BYTES, BundleProtocol.MAX_BYTES / keys.size());
     return request(
-        replicas,
+        replicas.stream().map(this::quorumOf).toList(),
         recordBytes,
         (request, part) ->
             new Get(
@@ -135,7 +142,7 @@ public final class BulkReads {
       if (copies.isEmpty() || !(copies.get(0) instanceof KeyRead first)) continue;
       Predicate<Reply> isEqual =
           it -> it instanceof KeyRead other && other.siblings().equals(first.siblings());
-      if (copies.stream().allMatch(isEqual)) agreed.put(keys.get(part), asRead(first.siblings()));
+      if (copies.stream().allMatch(isEqual)) agreed.put(keys.get(part), first.siblings());
     }
     return agreed;
   }
@@ -157,9 +164,43 @@ public final class BulkReads {
    */
   public Coordinators.Run ofRange(
       int partition, Blob after, int bytes, Consumer<Optional<Range>> callback) {
+    return range(
+        partition, after, bytes, this::quorumOf, responses -> callback.accept(rangeOf(responses)));
+  }
+
+  /**
+   * The request for the deletes of a range.
+   *
+   * @param callback receives them once; empty without a majority
+   */
+  Coordinators.Run ofDeletes(int partition, Blob after, Consumer<Optional<RangeDeletes>> callback) {
+    return range(
+        partition,
+        after,
+        ReadRange.MAX_BYTES,
+        this::majorityOf,
+        responses ->
+            callback.accept(
+                Optional.of(responses)
+                    .filter(it -> !it.isEmpty())
+                    .map(
+                        it ->
+                            RangeDeletes.of(
+                                bucket,
+                                node.ring().partitions(),
+                                it,
+                                stored -> asRead(stored).isDeleted()))));
+  }
+
+  private Coordinators.Run range(
+      int partition,
+      Blob after,
+      int bytes,
+      Function<ReplicaSet, BulkRound.Quorum> quorum,
+      Consumer<List<RangeRead>> callback) {
     ReplicaSet replicas = replicasOf(partition);
     return request(
-        List.of(replicas),
+        List.of(quorum.apply(replicas)),
         bytes + RangeProtocol.MAX_RECORD_BYTES + Key.MAX_NAME_BYTES,
         (request, part) ->
             new ReadRange(
@@ -171,13 +212,19 @@ public final class BulkReads {
                 bytes,
                 request.deadlineMillis(),
                 request.replies()),
-        responses -> callback.accept(rangeOf(responses.get(0))));
+        responses ->
+            callback.accept(responses.get(0).stream().map(RangeRead.class::cast).toList()));
   }
 
-  private Optional<Range> rangeOf(List<Reply> responses) {
+  private Optional<Range> rangeOf(List<RangeRead> responses) {
     if (responses.isEmpty()) return Optional.empty();
-    List<RangeRead> ranges = responses.stream().map(RangeRead.class::cast).toList();
-    return Optional.of(Range.of(node.ring().partitions(), ranges, this::asRead));
+    return Optional.of(Range.of(node.ring().partitions(), responses, this::asRead));
+  }
+
+  Map<Key, Siblings> asRead(Map<Key, Siblings> stored) {
+    Map<Key, Siblings> read = new HashMap<>(stored);
+    read.replaceAll((key, siblings) -> asRead(siblings));
+    return read;
   }
 
   private Siblings asRead(Siblings stored) {
@@ -188,14 +235,28 @@ public final class BulkReads {
     return ReplicaSet.of(node.ring(), partition, properties.replicas());
   }
 
+  private List<NodeId> candidatesOf(ReplicaSet replicas) {
+    List<NodeId> candidates = new ArrayList<>(replicas.primaries().size());
+    for (NodeId member : node.members())
+      if (replicas.primaries().contains(member)) candidates.add(member);
+    return candidates;
+  }
+
+  /** So many primaries contain a majority of each group, and of the replicas that have all keys. */
+  private BulkRound.Quorum majorityOf(ReplicaSet replicas) {
+    int smallest =
+        FilledReplicas.count(BucketCatalog.Scope.of(bucket), node.catalog(), node.raised());
+    for (Tally.Group group : replicas.groups()) smallest = Math.min(smallest, group.size());
+    return new BulkRound.Quorum(
+        candidatesOf(replicas), replicas.primaries().size() - (smallest - 1) / 2);
+  }
+
   private BulkRound.Quorum quorumOf(ReplicaSet replicas) {
     List<NodeId> primaries = replicas.primaries();
-    List<NodeId> candidates = new ArrayList<>(primaries.size());
-    for (NodeId member : node.members()) if (primaries.contains(member)) candidates.add(member);
     boolean needsAll = hasNewReplicas || replicas.groups().size() > 1;
     int required = readQuorum.among(primaries.size());
     return new BulkRound.Quorum(
-        candidates, needsAll ? Math.max(required, primaries.size()) : required);
+        candidatesOf(replicas), needsAll ? Math.max(required, primaries.size()) : required);
   }
 
   /**
@@ -203,11 +264,10 @@ public final class BulkReads {
    *     keeps
    */
   private Coordinators.Run request(
-      List<ReplicaSet> parts,
+      List<BulkRound.Quorum> quorums,
       long responseBytes,
       BiFunction<RequestScope, Integer, Command> commands,
       Consumer<List<List<Reply>>> callback) {
-    List<BulkRound.Quorum> quorums = parts.stream().map(this::quorumOf).toList();
     return new Coordinators.Run(
         TIMEOUT,
         responseBytes * quorums.stream().mapToInt(BulkRound.Quorum::required).sum(),
@@ -217,6 +277,6 @@ public final class BulkReads {
           request.whenEnded(() -> callback.accept(round.responses()));
           return new BulkCoordinator(host, request, round, part -> commands.apply(request, part));
         },
-        overloaded -> callback.accept(Collections.nCopies(parts.size(), List.of())));
+        overloaded -> callback.accept(Collections.nCopies(quorums.size(), List.of())));
   }
 }

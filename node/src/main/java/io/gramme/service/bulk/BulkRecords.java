@@ -5,6 +5,7 @@ import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import io.gramme.core.quorum.Quorum;
+import io.gramme.service.backup.RecordBatch;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +48,27 @@ public interface BulkRecords {
    * @param keys at least one, all of one bucket
    */
   CompletionStage<Map<Key, Siblings>> read(List<Key> keys);
+
+  /**
+   * The same for a command that takes an equal key for written. It {@linkplain #confirm confirms}
+   * the keys that it returns.
+   */
+  CompletionStage<Map<Key, Siblings>> readConfirmed(List<Key> keys);
+
+  /**
+   * Whether as many primaries as an import needs have synced these records. Those that lack one
+   * receive it first. A read of a consistent key needs no confirmation.
+   *
+   * @param read versions that a read has returned, all of one bucket
+   * @param readMillis the node's time before that read
+   */
+  CompletionStage<Boolean> confirm(List<RecordBatch.Item> read, long readMillis);
+
+  /**
+   * {@linkplain #confirm Confirms} the deleted keys of the next range, and returns the names that
+   * are left. Empty if too few primaries respond.
+   */
+  CompletionStage<Optional<Range>> confirmDeletes(Start start);
 
   /** The next range; empty if the bucket, the ring or its members permit none now. */
   CompletionStage<Optional<Range>> read(Start start);

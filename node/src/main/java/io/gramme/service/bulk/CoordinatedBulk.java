@@ -1,5 +1,6 @@
 package io.gramme.service.bulk;
 
+import com.google.common.collect.Lists;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.core.causality.Siblings;
@@ -36,6 +37,9 @@ public final class CoordinatedBulk implements BulkRecords {
 
   /** A delete begins no batch after this time, so that it ends before the timeout of its client. */
   private static final Duration LAST_BATCH = Duration.ofSeconds(5);
+
+  /** What a read has returned must not reach a replica after a later delete is reaped. */
+  private static final Duration CONFIRMATION = Duration.ofSeconds(15);
 
   private final NodeId self;
   private final NodeView view;
@@ -78,15 +82,76 @@ public final class CoordinatedBulk implements BulkRecords {
   }
 
   @Override
+  public CompletionStage<Map<Key, Siblings>> readConfirmed(List<Key> keys) {
+    long readMillis = view.nowMillis();
+    Optional<BulkReads> reads = reads(keys.get(0).bucket(), peer -> true);
+    if (reads.isEmpty()) return CompletableFuture.completedStage(Map.of());
+    CompletableFuture<Map<Key, Siblings>> agreed = new CompletableFuture<>();
+    coordinators.tell(reads.get().ofStoredKeys(keys, agreed::complete));
+    return agreed.thenCompose(
+        stored -> {
+          List<RecordBatch.Item> items = new ArrayList<>();
+          stored.forEach(
+              (key, siblings) -> {
+                if (!siblings.isEmpty()) items.add(new RecordBatch.Item(key, siblings));
+              });
+          return confirm(items, readMillis)
+              .thenApply(isConfirmed -> isConfirmed ? reads.get().asRead(stored) : Map.of());
+        });
+  }
+
+  @Override
+  public CompletionStage<Boolean> confirm(List<RecordBatch.Item> read, long readMillis) {
+    CompletionStage<Boolean> all = CompletableFuture.completedStage(true);
+    if (read.isEmpty() || isConsistent(read.get(0).key().bucket())) return all;
+    BatchTerms terms = BatchTerms.ofConfirmation(readMillis + CONFIRMATION.toMillis());
+    for (List<RecordBatch.Item> items : Lists.partition(read, RecordBatch.MAX_ITEMS))
+      all =
+          all.thenCombine(
+              imports.take(new RecordBatch(items), terms),
+              (earlier, result) -> earlier && result instanceof AdminResult.Done);
+    return all;
+  }
+
+  @Override
+  public CompletionStage<Optional<Range>> confirmDeletes(Start start) {
+    if (isConsistent(start.bucket()))
+      return CompletableFuture.completedStage(Optional.of(Range.NONE));
+    long readMillis = view.nowMillis();
+    CompletableFuture<Optional<RangeDeletes>> read = new CompletableFuture<>();
+    rangeReads(start)
+        .ifPresentOrElse(
+            it -> coordinators.tell(it.ofDeletes(start.partition(), start.after(), read::complete)),
+            () -> read.complete(Optional.empty()));
+    return read.thenCompose(
+        range ->
+            range
+                .map(
+                    it ->
+                        confirm(it.deleted(), readMillis)
+                            .thenApply(
+                                isConfirmed -> Optional.of(isConfirmed ? it.others() : it.all())))
+                .orElse(CompletableFuture.completedStage(Optional.empty())));
+  }
+
+  private boolean isConsistent(Bucket bucket) {
+    return view.catalog().filter(it -> it.isConsistent(bucket.type())).isPresent();
+  }
+
+  private Optional<BulkReads> rangeReads(Start start) {
+    boolean exists = start.partition() < view.ring().map(Ring::partitions).orElse(0);
+    return reads(start.bucket(), peer -> peer.supports(Feature.RANGES)).filter(any -> exists);
+  }
+
+  @Override
   public CompletionStage<Optional<Range>> read(Start start) {
     return read(start, any -> true);
   }
 
   private CompletionStage<Optional<Range>> read(Start start, Predicate<BulkReads> isSuitable) {
     CompletableFuture<Optional<Range>> result = new CompletableFuture<>();
-    boolean exists = start.partition() < view.ring().map(Ring::partitions).orElse(0);
-    reads(start.bucket(), peer -> peer.supports(Feature.RANGES))
-        .filter(it -> exists && it.rangeBytes() > 0 && isSuitable.test(it))
+    rangeReads(start)
+        .filter(it -> it.rangeBytes() > 0 && isSuitable.test(it))
         .ifPresentOrElse(
             it ->
                 coordinators.tell(

@@ -29,6 +29,9 @@ public record Range(int partitions, List<RangeEntry> entries, Blob last) {
   /** The memory of a full range: its records, and as much again for the objects of its entries. */
   public static final int MEMORY_BYTES = 2 * ReadRange.MAX_BYTES;
 
+  /** No keys, and no partition that has any. */
+  public static final Range NONE = new Range(0, List.of(), Blob.EMPTY);
+
   private static final int FORMAT = 1;
 
   public Range {
@@ -42,11 +45,7 @@ public record Range(int partitions, List<RangeEntry> entries, Blob last) {
    * @param asRead gives stored versions the form in which a read returns them
    */
   static Range of(int partitions, List<RangeRead> responses, UnaryOperator<Siblings> asRead) {
-    Optional<Blob> last =
-        responses.stream()
-            .filter(it -> !it.isEnd())
-            .map(it -> it.entries().get(it.entries().size() - 1).name())
-            .min(Comparator.naturalOrder());
+    Optional<Blob> last = lastOf(responses);
     List<RangeEntry> first = responses.get(0).entries();
     List<RangeEntry> entries = new ArrayList<>(first.size());
     if (responses.stream().allMatch(it -> it.entries().equals(first)))
@@ -57,7 +56,14 @@ public record Range(int partitions, List<RangeEntry> entries, Blob last) {
     return new Range(partitions, entries, last.orElse(Blob.EMPTY));
   }
 
-  private static SortedMap<Blob, List<RangeEntry>> copiesUpTo(
+  static Optional<Blob> lastOf(List<RangeRead> responses) {
+    return responses.stream()
+        .filter(it -> !it.isEnd())
+        .map(it -> it.entries().get(it.entries().size() - 1).name())
+        .min(Comparator.naturalOrder());
+  }
+
+  static SortedMap<Blob, List<RangeEntry>> copiesUpTo(
       Optional<Blob> last, List<RangeRead> responses) {
     SortedMap<Blob, List<RangeEntry>> copies = new TreeMap<>();
     for (RangeRead response : responses)

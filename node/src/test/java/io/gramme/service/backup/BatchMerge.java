@@ -29,7 +29,7 @@ public record BatchMerge(RecordBatch batch, Ring ring, BucketProperties bucket) 
         timeout,
         0,
         Trace.NONE,
-        (host, request) -> new ImportCoordinator(host, request, records, onEnded),
+        (host, request) -> new ImportCoordinator(host, request, records, false, onEnded),
         overloaded -> callback.accept(false));
   }
 }

@@ -40,6 +40,7 @@ import io.gramme.replica.vnode.RecordRules;
 import io.gramme.replica.vnode.TestNodes;
 import io.gramme.replica.vnode.protocol.BundleProtocol;
 import io.gramme.replica.vnode.protocol.BundleProtocol.Bundle;
+import io.gramme.replica.vnode.protocol.TransferProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Merge;
 import io.gramme.request.coordination.Refusal;
@@ -171,6 +172,35 @@ class RecordImportTest {
         CART,
         Siblings.of(
             new Version(new Dot(9, 4), HybridTime.ofMillis(6), VersionVector.EMPTY, value)));
+  }
+
+  @Test
+  void sendsOnlyTheRecordsOfAConfirmationThatAReplicaLacks() {
+    ringOf(ANN);
+    Ring ring = view.ring().orElseThrow();
+    Key lacking =
+        IntStream.range(0, 10_000)
+            .mapToObj(i -> Key.of("shop", "k" + i))
+            .filter(it -> ring.partitionOf(it) == ring.partitionOf(CART))
+            .findFirst()
+            .orElseThrow();
+    var batch =
+        new RecordBatch(
+            List.of(new RecordBatch.Item(CART, APPLES), new RecordBatch.Item(lacking, APPLES)));
+    var taken =
+        recordImport.take(batch, BatchTerms.ofConfirmation(Long.MAX_VALUE)).toCompletableFuture();
+    grant();
+    var find = vnodes.expectMessageClass(TransferProtocol.FindMatching.class);
+    find.replyTo()
+        .tell(
+            new TransferProtocol.MatchingFound(find.request(), ANN, find.entries().subList(0, 1)));
+    Merge merge = onlyMerge();
+    assertThat(merge.key()).isEqualTo(lacking);
+    assertThat(merge.durability()).isEqualTo(Durability.SYNC);
+    assertThat(taken).isNotDone();
+    merge.replyTo().tell(new VnodeProtocol.Stored(merge.request(), ANN));
+    assertThat(taken.join()).isInstanceOf(AdminResult.Done.class);
+    assertThat(counted).hasValue(0);
   }
 
   @Test

@@ -11,11 +11,13 @@ import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.causality.VersionVector;
+import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.model.Payload;
 import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
 import io.gramme.core.quorum.Requirement;
@@ -48,6 +50,7 @@ import org.junit.jupiter.api.Test;
 /** Requests and their statistics, with a probe for the coordinators. */
 class CoordinatedKeyValueTest {
 
+  private static final Dot REPLACED = new Dot(1, 1);
   private static final NodeId ANN = new NodeId("ann");
   private static final Key CART = Key.of("carts", "ann");
   private static final Duration LONG = Duration.ofMinutes(1);
@@ -171,12 +174,35 @@ class CoordinatedKeyValueTest {
     assertThat(gone.context().seen()).isEqualTo(fading(NOW).seen());
   }
 
+  /** Its context would otherwise be empty, and another coordinator would keep the value. */
   @Test
-  void writesNothingToDeleteExpiredValueWithSiblings() {
-    var outcome = delete(new Key(new Bucket("siblings", CART.bucket().name()), CART.name()));
-    answerFound(fading(NOW));
+  void repeatedDeleteCoversWhatItsFirstAttemptHasDeleted() {
+    var outcome = repeatDeleteAfter(new Tombstone());
+    Coordinators.Write write = coordinators.expectMessageClass(Coordinators.Write.class);
+    assertThat(write.plan().seen().covers(REPLACED)).isTrue();
+    write.callback().accept(new WriteOutcome.Written(Siblings.NONE, Context.NONE));
     assertThat(outcome.join()).isEqualTo(new WriteOutcome.NothingToDelete());
-    coordinators.expectNoMessage();
+  }
+
+  @Test
+  void repeatedDeleteConfirmsALaterValueThatItSpares() {
+    var outcome = repeatDeleteAfter(Value.text("later"));
+    coordinators
+        .expectMessageClass(Coordinators.Run.class)
+        .onRefused()
+        .accept(new Refusal.TimedOut());
+    assertThat(outcome.join()).isEqualTo(new WriteOutcome.Refused(new Refusal.TimedOut()));
+  }
+
+  /** The read of the repeat finds one version, which has the time of the first attempt. */
+  private CompletableFuture<WriteOutcome> repeatDeleteAfter(Payload payload) {
+    Key key = new Key(new Bucket("siblings", CART.bucket().name()), CART.name());
+    HybridTime time = HybridTime.ofMillis(NOW);
+    var options = WriteOptions.defaults(LONG).with(WriteIdentity.first(time, 7).repeated());
+    var outcome = values.delete(key, ReadOptions.defaults(LONG), options).toCompletableFuture();
+    VersionVector past = VersionVector.EMPTY.with(REPLACED, HybridTime.ofMillis(NOW - 1));
+    answerFound(Siblings.of(new Version(new Dot(2, 1), time, past, payload)));
+    return outcome;
   }
 
   @Test
