@@ -1,6 +1,7 @@
 package io.gramme.http;
 
 import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import io.gramme.core.quorum.Quorum;
@@ -12,12 +13,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** Leaves all work to the requests for single keys, unless a test sets a result. */
-final class NoBulk implements BulkRecords {
+public final class NoBulk implements BulkRecords {
 
   /** Results that a test sets. */
   volatile Map<Key, Siblings> agreed = Map.of();
+
+  public volatile Function<Start, Optional<Range>> unconfirmed =
+      start -> Optional.of(new Range(1, List.of(), Blob.EMPTY));
 
   volatile CompletionStage<Optional<Deleted>> deleted =
       CompletableFuture.completedStage(Optional.empty());
@@ -49,7 +54,7 @@ final class NoBulk implements BulkRecords {
 
   @Override
   public CompletionStage<Optional<Range>> confirmDeletes(Start start) {
-    return read(start);
+    return CompletableFuture.completedStage(unconfirmed.apply(start));
   }
 
   @Override

@@ -54,7 +54,7 @@ public final class RunningServer implements AutoCloseable {
   public final MemoryStore store = new MemoryStore(buckets);
   public final MemoryListing listing = new MemoryListing(store);
   public final MemoryQueries queries = new MemoryQueries(store);
-  final NoBulk bulk = new NoBulk();
+  public final NoBulk bulk = new NoBulk();
   volatile Feeds feeds = page -> CompletableFuture.completedStage(new Feeds.NoFeed());
   public final FixedAdmin admin = new FixedAdmin();
   public final FixedAccess access = new FixedAccess();

@@ -3,6 +3,7 @@ package io.gramme.api;
 import io.gramme.api.limits.Limits;
 import io.gramme.api.limits.MemoryBudget;
 import io.gramme.api.metrics.Metrics;
+import io.gramme.service.bulk.BulkRecords;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.data.KeyValue;
 import io.gramme.service.listing.Listing;
@@ -14,6 +15,7 @@ import java.util.function.Supplier;
  * The services of a node that its binary ports use.
  *
  * @param store single keys
+ * @param bulk many keys at once
  * @param listing lists of keys and buckets
  * @param queries index queries
  * @param buckets bucket properties
@@ -23,6 +25,7 @@ import java.util.function.Supplier;
  */
 public record PortServices(
     KeyValue store,
+    BulkRecords bulk,
     Listing listing,
     Queries queries,
     Buckets buckets,

@@ -197,7 +197,8 @@ final class ServiceFactory {
   }
 
   BulkRecords bulk(Backups imports) {
-    return new CoordinatedBulk(directory.nodeId(), view, actors.coordinators(), imports);
+    return new CoordinatedBulk(
+        directory.nodeId(), view, actors.coordinators(), imports, keyValue());
   }
 
   Admin admin() {

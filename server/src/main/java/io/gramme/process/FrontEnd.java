@@ -129,6 +129,7 @@ record FrontEnd(
     var services =
         new PortServices(
             of.keyValue(),
+            of.bulk(),
             of.listing(),
             of.queries(),
             of.buckets(),

@@ -20,6 +20,7 @@ public final class RunningPbServer implements AutoCloseable {
     var services =
         new PortServices(
             http.store,
+            http.bulk,
             http.listing,
             http.queries,
             http.buckets,

@@ -15,6 +15,8 @@ import io.gramme.core.index.TermEntry;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.process.WholeNode;
+import io.gramme.replica.vnode.protocol.RangeProtocol.RangeEntry;
+import io.gramme.service.bulk.Range;
 import io.gramme.service.query.Queries;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -24,6 +26,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -89,6 +92,24 @@ class RedisProtectionTest {
     server.http.access.add("shop", DB0, permissions);
     server.http.access.levels(NodeLevel.OFF, ClientLevel.REQUIRE, AccessLevel.ENFORCE);
     return new RedisConnection(server.port(), tls);
+  }
+
+  /**
+   * The list of this server lacks the key, as it does after a delete that a minority has accepted.
+   */
+  @Test
+  void flushSucceedsOnlyAfterHiddenKeysAreDeleted() {
+    try (RunningRedisServer server = RunningRedisServer.with(node, "");
+        RedisConnection redis = server.connect()) {
+      redis.call("SET hidden 1");
+      server.http.bulk.unconfirmed = start -> Optional.empty();
+      assertThat(redis.call("FLUSHDB")).startsWith("-");
+      var hidden = List.of(RangeEntry.omitted(Blob.utf8("hidden")));
+      server.http.bulk.unconfirmed =
+          start ->
+              Optional.of(new Range(20, start.partition() == 19 ? hidden : List.of(), Blob.EMPTY));
+      assertThat(redis.calls("FLUSHDB", "EXISTS hidden")).containsExactly("+OK", ":0");
+    }
   }
 
   @Test

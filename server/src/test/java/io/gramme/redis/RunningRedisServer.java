@@ -57,6 +57,7 @@ final class RunningRedisServer implements AutoCloseable {
     var services =
         new PortServices(
             intercepted,
+            http.bulk,
             http.listing,
             page -> queries.page(page),
             http.buckets,

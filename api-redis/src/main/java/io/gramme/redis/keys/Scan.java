@@ -55,7 +55,7 @@ public final class Scan {
       Failures.tryAgain("the scan has not ended in time (gramme.http.max-timeout)");
 
   /** Receives the names of a page. Its result is empty, or the error that ends the scan. */
-  private interface Visitor {
+  interface Visitor {
     CompletionStage<Optional<Reply>> visit(List<Blob> names);
   }
 
@@ -126,6 +126,9 @@ public final class Scan {
     Scan scan = new Scan(database, Blob.EMPTY);
     Reply partly = Failures.unknown("some keys may remain; the same command continues");
     return scan.visitAll(scan::delete)
+        .thenCompose(
+            error ->
+                error.isPresent() ? now(error) : new HiddenKeys(database, scan::delete).deleteAll())
         .thenApply(error -> error.map(it -> scan.hasDeleted ? partly : it).orElse(Reply.Status.OK));
   }
 

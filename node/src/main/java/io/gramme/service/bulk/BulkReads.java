@@ -87,9 +87,16 @@ public final class BulkReads {
 
   /** Empty for consistent keys, which need votes, and by a disputed time, which ends no value. */
   public static Optional<BulkReads> of(Situation node, Bucket bucket) {
+    return ofAnyType(node, bucket).filter(it -> !it.properties.isConsistent());
+  }
+
+  /**
+   * The same for {@link #ofDeletes}, which only finds the keys that a consistent read must check.
+   */
+  static Optional<BulkReads> ofAnyType(Situation node, Bucket bucket) {
     return node.catalog()
         .of(bucket)
-        .filter(it -> !it.isConsistent() && !node.time().isDisputed())
+        .filter(any -> !node.time().isDisputed())
         .map(it -> new BulkReads(node, bucket, it));
   }
 

@@ -10,12 +10,14 @@ import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.quorum.Quorum;
 import io.gramme.core.ring.Ring;
+import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.running.Coordinators;
 import io.gramme.service.AdminResult;
 import io.gramme.service.NodeView;
 import io.gramme.service.backup.Backups;
 import io.gramme.service.backup.BatchTerms;
 import io.gramme.service.backup.RecordBatch;
+import io.gramme.service.data.KeyValue;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,10 +47,18 @@ public final class CoordinatedBulk implements BulkRecords {
   private final NodeView view;
   private final ActorRef<Coordinators.Command> coordinators;
   private final Backups imports;
+  private final ChosenDeletes chosenDeletes;
   private final SecureRandom writerIds = new SecureRandom();
 
   public CoordinatedBulk(
-      NodeId self, NodeView view, ActorRef<Coordinators.Command> coordinators, Backups imports) {
+      NodeId self,
+      NodeView view,
+      ActorRef<Coordinators.Command> coordinators,
+      Backups imports,
+      KeyValue store) {
+    this.chosenDeletes =
+        new ChosenDeletes(
+            key -> store.unmeasured().getState(key, ReadOptions.defaults(CONFIRMATION)));
     this.self = self;
     this.view = view;
     this.coordinators = coordinators;
@@ -74,7 +84,7 @@ public final class CoordinatedBulk implements BulkRecords {
   @Override
   public CompletionStage<Map<Key, Siblings>> read(List<Key> keys) {
     CompletableFuture<Map<Key, Siblings>> result = new CompletableFuture<>();
-    reads(keys.get(0).bucket(), peer -> true)
+    reads(keys.get(0).bucket())
         .ifPresentOrElse(
             it -> coordinators.tell(it.ofKeys(keys, result::complete)),
             () -> result.complete(Map.of()));
@@ -84,7 +94,7 @@ public final class CoordinatedBulk implements BulkRecords {
   @Override
   public CompletionStage<Map<Key, Siblings>> readConfirmed(List<Key> keys) {
     long readMillis = view.nowMillis();
-    Optional<BulkReads> reads = reads(keys.get(0).bucket(), peer -> true);
+    Optional<BulkReads> reads = reads(keys.get(0).bucket());
     if (reads.isEmpty()) return CompletableFuture.completedStage(Map.of());
     CompletableFuture<Map<Key, Siblings>> agreed = new CompletableFuture<>();
     coordinators.tell(reads.get().ofStoredKeys(keys, agreed::complete));
@@ -115,11 +125,10 @@ public final class CoordinatedBulk implements BulkRecords {
 
   @Override
   public CompletionStage<Optional<Range>> confirmDeletes(Start start) {
-    if (isConsistent(start.bucket()))
-      return CompletableFuture.completedStage(Optional.of(Range.NONE));
     long readMillis = view.nowMillis();
     CompletableFuture<Optional<RangeDeletes>> read = new CompletableFuture<>();
-    rangeReads(start)
+    rangeSituation(start)
+        .flatMap(it -> BulkReads.ofAnyType(it, start.bucket()))
         .ifPresentOrElse(
             it -> coordinators.tell(it.ofDeletes(start.partition(), start.after(), read::complete)),
             () -> read.complete(Optional.empty()));
@@ -128,19 +137,25 @@ public final class CoordinatedBulk implements BulkRecords {
             range
                 .map(
                     it ->
-                        confirm(it.deleted(), readMillis)
+                        confirm(start.bucket(), it, readMillis)
                             .thenApply(
                                 isConfirmed -> Optional.of(isConfirmed ? it.others() : it.all())))
                 .orElse(CompletableFuture.completedStage(Optional.empty())));
+  }
+
+  private CompletionStage<Boolean> confirm(Bucket bucket, RangeDeletes range, long readMillis) {
+    return isConsistent(bucket)
+        ? chosenDeletes.confirm(Lists.transform(range.deleted(), RecordBatch.Item::key))
+        : confirm(range.deleted(), readMillis);
   }
 
   private boolean isConsistent(Bucket bucket) {
     return view.catalog().filter(it -> it.isConsistent(bucket.type())).isPresent();
   }
 
-  private Optional<BulkReads> rangeReads(Start start) {
+  private Optional<BulkReads.Situation> rangeSituation(Start start) {
     boolean exists = start.partition() < view.ring().map(Ring::partitions).orElse(0);
-    return reads(start.bucket(), peer -> peer.supports(Feature.RANGES)).filter(any -> exists);
+    return situation(peer -> peer.supports(Feature.RANGES)).filter(any -> exists);
   }
 
   @Override
@@ -150,7 +165,8 @@ public final class CoordinatedBulk implements BulkRecords {
 
   private CompletionStage<Optional<Range>> read(Start start, Predicate<BulkReads> isSuitable) {
     CompletableFuture<Optional<Range>> result = new CompletableFuture<>();
-    rangeReads(start)
+    rangeSituation(start)
+        .flatMap(it -> BulkReads.of(it, start.bucket()))
         .filter(it -> it.rangeBytes() > 0 && isSuitable.test(it))
         .ifPresentOrElse(
             it ->
@@ -191,18 +207,21 @@ public final class CoordinatedBulk implements BulkRecords {
             });
   }
 
-  private Optional<BulkReads> reads(Bucket bucket, Predicate<Peers.Peer> mayBeAsked) {
+  private Optional<BulkReads> reads(Bucket bucket) {
+    return situation(peer -> true).flatMap(it -> BulkReads.of(it, bucket));
+  }
+
+  private Optional<BulkReads.Situation> situation(Predicate<Peers.Peer> mayBeAsked) {
     Optional<Ring> ring = view.ring().filter(known -> view.membershipStatus().mayServe());
     Optional<BucketCatalog> catalog = view.catalog();
     if (ring.isEmpty() || catalog.isEmpty()) return Optional.empty();
-    return BulkReads.of(
+    return Optional.of(
         new BulkReads.Situation(
             ring.get(),
             catalog.get(),
             view.antiEntropy().raised(),
             nearestFirst(mayBeAsked),
-            view.clock().time()),
-        bucket);
+            view.clock().time()));
   }
 
   private List<NodeId> nearestFirst(Predicate<Peers.Peer> mayBeAsked) {

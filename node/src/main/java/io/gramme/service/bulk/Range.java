@@ -29,9 +29,6 @@ public record Range(int partitions, List<RangeEntry> entries, Blob last) {
   /** The memory of a full range: its records, and as much again for the objects of its entries. */
   public static final int MEMORY_BYTES = 2 * ReadRange.MAX_BYTES;
 
-  /** No keys, and no partition that has any. */
-  public static final Range NONE = new Range(0, List.of(), Blob.EMPTY);
-
   private static final int FORMAT = 1;
 
   public Range {
