@@ -59,8 +59,8 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
   }
 
   @Override
-  public boolean isRestored() {
-    return directory.isRestored();
+  public boolean hasUnrepairedOutdatedData() {
+    return directory.keptData().isUnrepaired();
   }
 
   @Override
@@ -80,19 +80,36 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
 
   @Override
   public boolean hasAcknowledgedWrites() {
-    return view.hasAcknowledgedWrites() || hasEarlierWrites && isJudged();
+    return view.hasAcknowledgedWrites() || hasEarlierWrites && isRestored();
   }
 
-  /** A later snapshot of the directory has the file too, but the ring has all its writes. */
-  private boolean isJudged() {
-    return isRestored() || view.state().identity().isOpen();
+  private boolean isRestored() {
+    return directory.isRestored() || view.state().identity().isOpen();
+  }
+
+  @Override
+  public boolean hasEarlierWrites() {
+    return hasEarlierWrites;
   }
 
   @Override
   public void rememberWrites() {
     if (hasEarlierWrites || !view.hasAcknowledgedWrites()) return;
     hasEarlierWrites = true;
-    blocking.execute(directory.keptData()::recordWrites);
+    blocking.execute(this::storeWrites);
+  }
+
+  @Override
+  public void forgetWrites() {
+    if (!hasEarlierWrites) return;
+    hasEarlierWrites = false;
+    blocking.execute(this::storeWrites);
+  }
+
+  /** Two of these tasks can run in any order. */
+  private synchronized void storeWrites() {
+    if (hasEarlierWrites) directory.keptData().recordWrites();
+    else directory.keptData().clearWrites();
   }
 
   @Override

@@ -121,6 +121,7 @@ public final class DataDirectory implements AutoCloseable {
     this.kind = opened.kind();
     this.damageSetAside = opened.damaged();
     state.onOpened();
+    keptData.onRepairs(!pendingRepairs().isEmpty());
     this.engine =
         new FailureMarkingEngine(dependencies.engines().apply(opened.engine()), state.validity());
     this.space =
@@ -286,6 +287,11 @@ public final class DataDirectory implements AutoCloseable {
     return state.lostDataMillis();
   }
 
+  /** See {@link LostDataFile#refilledMillis}. */
+  public long refilledMillis() {
+    return state.refilledMillis();
+  }
+
   public SyncMarks syncMarks() {
     return state.syncMarks();
   }
@@ -342,6 +348,7 @@ public final class DataDirectory implements AutoCloseable {
    */
   public void completeRepair(int startCount) {
     state.completeRepair(startCount);
+    keptData.onRepairs(!pendingRepairs().isEmpty());
   }
 
   /** Whether the directory started empty, and no full repair has completed since. */

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -243,6 +244,10 @@ final class DirectoryState implements DamageReporter {
     return HexFormat.of().toHexDigits(identity().directory());
   }
 
+  long refilledMillis() {
+    return lostData.refilledMillis();
+  }
+
   long lostDataMillis() {
     return lostData.millis();
   }
@@ -279,6 +284,8 @@ final class DirectoryState implements DamageReporter {
 
   synchronized void completeRepair(int startCount) {
     try {
+      // Before the removal, so that no report shows an ended repair without its time.
+      if (marks.repairs().reasons().keySet().equals(Set.of(startCount))) lostData.onRepaired();
       marks.repairs().remove(startCount);
       isEmptied = areEmptied(marks.repairs());
       isRestored = areRestored(marks.repairs());

@@ -2,6 +2,7 @@ package io.gramme.storage;
 
 import io.gramme.storage.files.DurableFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +17,7 @@ public final class KeptData {
 
   private final DurableFile outdated;
   private final DurableFile written;
+  private volatile boolean isUnrepaired;
 
   KeptData(Path root) {
     this.outdated = new DurableFile(root.resolve(OUTDATED));
@@ -24,7 +26,18 @@ public final class KeptData {
 
   /** Records that deleted keys can return from this directory. It blocks. */
   public synchronized void recordOutdated() {
+    isUnrepaired = true;
     write(outdated, "This directory has kept data that is older than a reaped delete.");
+  }
+
+  /** Call it at the start, and after each full repair. It reads the disk. */
+  void onRepairs(boolean isAnyPending) {
+    isUnrepaired = isAnyPending && (isUnrepaired || outdated.exists());
+  }
+
+  /** Whether the directory has kept outdated data, and no full repair has completed since. */
+  public boolean isUnrepaired() {
+    return isUnrepaired;
   }
 
   /** The time of {@link #recordOutdated} in milliseconds since 1970, or 0. It reads the disk. */
@@ -32,12 +45,22 @@ public final class KeptData {
     return outdated.path().toFile().lastModified();
   }
 
-  /** Records that no later start may set the restored data aside. It blocks. */
+  /** Records that the data can have writes that no member with newer data has. It blocks. */
   public synchronized void recordWrites() {
-    if (!hasWrites()) write(written, "This restored directory has acknowledged writes.");
+    if (!hasWrites())
+      write(written, "This directory has acknowledged writes before it met all members.");
   }
 
-  /** Whether any start has called {@link #recordWrites}. It reads the disk. */
+  /** Undoes {@link #recordWrites}. It blocks. */
+  public synchronized void clearWrites() {
+    try {
+      Files.deleteIfExists(written.path());
+    } catch (IOException e) {
+      LOG.error("Cannot delete {}: {}", written.path(), e.getMessage());
+    }
+  }
+
+  /** Whether {@link #recordWrites} is in effect. It reads the disk. */
   public boolean hasWrites() {
     return written.exists();
   }

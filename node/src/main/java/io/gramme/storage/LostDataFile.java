@@ -2,13 +2,16 @@ package io.gramme.storage;
 
 import io.gramme.storage.files.DurableFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records when the node has learned that its directory lacks data of an earlier start. No repair
- * restores keys with one replica, so the status names them, also after a restart. Thread-safe.
+ * Records when the node has started with a directory that lacks data of an earlier start, and when
+ * its peers had repaired it. No repair restores keys whose replicas all lacked data at once, so the
+ * status names them, also after a restart. Thread-safe.
  */
 public final class LostDataFile {
   public static final String NAME = "lost-data";
@@ -16,6 +19,8 @@ public final class LostDataFile {
   private static final Logger LOG = LoggerFactory.getLogger(LostDataFile.class);
 
   private final DurableFile file;
+  private final DurableFile refilled;
+  private final FileTime start = FileTime.fromMillis(System.currentTimeMillis());
   private final int emptyStart;
   private boolean isRecorded;
 
@@ -24,6 +29,7 @@ public final class LostDataFile {
    */
   LostDataFile(Path root, int emptyStart) {
     this.file = new DurableFile(root.resolve(NAME));
+    this.refilled = new DurableFile(root.resolve("refilled"));
     this.emptyStart = emptyStart;
   }
 
@@ -42,9 +48,30 @@ public final class LostDataFile {
     try {
       file.replace("This directory lacks data of an earlier start.\n");
       isRecorded = true;
+      // A peer can have completed its repair with this node before the loss showed.
+      Files.setLastModifiedTime(file.path(), start);
     } catch (IOException e) {
       LOG.error("Cannot record the loss of data in {}: {}", file.path(), e.getMessage());
     }
+  }
+
+  /**
+   * Only the first complete repair after a loss counts. An empty directory can complete it before a
+   * peer shows that it is a loss.
+   */
+  synchronized void onRepaired() {
+    long lossMillis = Math.max(millis(), emptyStart > 0 ? start.toMillis() : 0);
+    if (refilledMillis() >= lossMillis) return;
+    try {
+      refilled.replace("The peers have repaired this directory after a loss of data.\n");
+    } catch (IOException e) {
+      LOG.error("Cannot record the repair in {}: {}", refilled.path(), e.getMessage());
+    }
+  }
+
+  /** The time of {@link #onRepaired} in milliseconds since 1970, or 0. It reads the disk. */
+  long refilledMillis() {
+    return refilled.path().toFile().lastModified();
   }
 
   /** The time of the last loss in milliseconds since 1970, or 0. It reads the disk. */

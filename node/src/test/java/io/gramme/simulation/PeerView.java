@@ -236,9 +236,9 @@ public final class PeerView implements OwnDisk, ReapMarks.Disk {
     return machine.disks.isEmptied();
   }
 
-  /** The simulation restores only backups that lack no reaped delete. */
+  /** {@link #isEmptied} includes old disks. */
   @Override
-  public boolean isRestored() {
+  public boolean hasUnrepairedOutdatedData() {
     return false;
   }
 
@@ -253,7 +253,15 @@ public final class PeerView implements OwnDisk, ReapMarks.Disk {
   }
 
   @Override
+  public boolean hasEarlierWrites() {
+    return false;
+  }
+
+  @Override
   public void rememberWrites() {}
+
+  @Override
+  public void forgetWrites() {}
 
   @Override
   public void hold() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,21 @@ class LostDataFileTest {
     file.onKnownStart(100);
     new LostDataFile(root, 0).onKnownStart(101);
     assertThat(file.millis()).isZero();
+  }
+
+  @Test
+  void keepsTheTimeOfTheFirstRepairAfterALoss() throws IOException {
+    var file = new LostDataFile(root, 0);
+    file.onRepaired();
+    assertThat(file.refilledMillis()).isZero();
+    file.record();
+    Files.setLastModifiedTime(root.resolve(LostDataFile.NAME), FileTime.fromMillis(1_000));
+    file.onRepaired();
+    Files.setLastModifiedTime(root.resolve("refilled"), FileTime.fromMillis(2_000));
+
+    new LostDataFile(root, 0).onRepaired();
+
+    assertThat(file.refilledMillis()).isEqualTo(2_000);
   }
 
   @Test

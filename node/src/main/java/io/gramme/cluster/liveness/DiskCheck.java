@@ -14,8 +14,9 @@ import org.slf4j.LoggerFactory;
  * Prevents a node with outdated data from using its peers until the data is set aside. It runs
  * before the node publishes any peer, and so before reads, repairs and reaping.
  *
- * <p>The first members that answer can be empty or outdated too, so each further member judges the
- * disk again. By then, its data can have reached those first members, and the status warns. Not
+ * <p>A snapshot looks like the disk of a crashed node, so one rule judges every disk, restored or
+ * not. The first members that answer can be empty or outdated too, so each further member judges
+ * the disk again. By then, its data can have reached those first members, and the status warns. Not
  * thread-safe.
  */
 public final class DiskCheck {
@@ -28,12 +29,12 @@ public final class DiskCheck {
   private final NodeId self;
   private final OwnDisk disk;
   private final Set<NodeId> withoutMark = new HashSet<>();
-  private final Map<NodeId, ProbeAnswer> sinceRestore = new HashMap<>();
+  private final Map<NodeId, ProbeAnswer> lastAnswers = new HashMap<>();
   private long highestAgreed;
   private boolean hasUsedPeers;
   private boolean isWaiting;
   private long keptBeside;
-  private boolean isCompared;
+  private boolean hasPassed;
   private boolean isEnding;
   private int rounds;
 
@@ -48,6 +49,11 @@ public final class DiskCheck {
 
   boolean isEmptied() {
     return disk.isEmptied();
+  }
+
+  /** Whether other members must not rely on this disk when they set their data aside. */
+  boolean lacksData() {
+    return disk.isEmptied() || disk.hasUnrepairedOutdatedData();
   }
 
   /** Whether a member has outdated data. It sets the data aside and then answers again. */
@@ -65,20 +71,26 @@ public final class DiskCheck {
   public boolean mayUsePeers(List<ProbeAnswer> answers, PeerEndpoints ring) {
     if (isEnding) return false;
     if (!disk.isParticipant() || ring.epoch() == 0) {
-      isCompared = false;
+      lastAnswers.clear();
+      hasUsedPeers = false;
+      hasPassed = false;
       rounds = 0;
       return true;
     }
     List<ProbeAnswer> members =
         answers.stream().filter(it -> ring.participants().containsKey(it.id())).toList();
-    boolean isRestored = disk.isRestored() || ring.identity().isOpen();
+    members.forEach(member -> lastAnswers.put(member.id(), member));
+    lastAnswers.keySet().retainAll(ring.participants().keySet());
     // Read before the mark, because a new mark replaces the time.
     boolean isJudged = !disk.isCurrentByTime();
-    DiskComparison comparison =
-        new DiskComparison(disk.mark(), isRestored ? withEarlier(members, ring) : members);
-    DiskComparison.Age age = isRestored ? ageOfRestored(comparison, ring) : age(comparison);
-    if (isJudged && !mayKeepData(age, comparison)) return false;
-    isCompared |= age != DiskComparison.Age.UNKNOWN;
+    DiskComparison comparison = new DiskComparison(disk.mark(), List.copyOf(lastAnswers.values()));
+    hasPassed |=
+        isJudged
+            && lastAnswers.size() >= ring.members() - 1
+            && !comparison.own().isOlderThan(comparison.agreed());
+    if (hasPassed) disk.forgetWrites();
+    else disk.rememberWrites();
+    if (isJudged && !mayKeepData(age(comparison, ring), comparison)) return false;
     hasUsedPeers |= !members.isEmpty();
     // The disk stores a higher mark only later.
     highestAgreed = Math.max(highestAgreed, comparison.agreed());
@@ -114,29 +126,16 @@ public final class DiskCheck {
     if (!disk.mark().merge(higher).equals(disk.mark())) disk.follow(higher);
   }
 
-  private List<ProbeAnswer> withEarlier(List<ProbeAnswer> members, PeerEndpoints ring) {
-    members.forEach(member -> sinceRestore.put(member.id(), member));
-    sinceRestore.keySet().retainAll(ring.participants().keySet());
-    return List.copyOf(sinceRestore.values());
-  }
-
-  /** Once a disk has passed, the members that have answered no longer show who else needs it. */
-  private DiskComparison.Age age(DiskComparison comparison) {
-    DiskComparison.Age age = comparison.age();
-    return age == DiskComparison.Age.OUTDATED && isCompared
-        ? DiskComparison.Age.OUTDATED_LIKE_OTHERS
-        : age;
-  }
-
-  /**
-   * A node cannot wait once it has peers, because the Pekko cluster would show it to the others.
-   */
-  private DiskComparison.Age ageOfRestored(DiskComparison comparison, PeerEndpoints ring) {
-    disk.rememberWrites();
-
-    DiskComparison.Age age = comparison.ageOfRestored(ring.members(), disk.replicas());
-    return age == DiskComparison.Age.UNDECIDED && hasUsedPeers
-        ? DiskComparison.Age.OUTDATED_LIKE_OTHERS
+  private DiskComparison.Age age(DiskComparison comparison, PeerEndpoints ring) {
+    // A write with the default quorum has two replicas, so one further member can have lost it.
+    int replicas = disk.hasEarlierWrites() ? Math.min(2, disk.replicas()) : disk.replicas();
+    DiskComparison.Age age = comparison.age(ring.members(), replicas);
+    // A node cannot wait once it has peers, because the Pekko cluster would show it to the others.
+    if (hasUsedPeers)
+      return age == DiskComparison.Age.UNDECIDED ? DiskComparison.Age.OUTDATED_LIKE_OTHERS : age;
+    // The ring of an old disk lacks the members that have joined since, and they can need its data.
+    return age == DiskComparison.Age.OUTDATED && comparison.ringEpoch() > ring.epoch()
+        ? DiskComparison.Age.UNDECIDED
         : age;
   }
 
@@ -188,7 +187,7 @@ public final class DiskCheck {
     disk.hold();
     if (!isWaiting)
       LOG.warn(
-          "The backup of node {} is older than deletes that its ring has reaped. The node serves"
+          "The data of node {} is older than deletes that its ring has reaped. The node serves"
               + " nothing until further members show whether the ring needs its data. Start them,"
               + " or start this node with an empty data directory",
           self);

@@ -17,14 +17,14 @@ record DiskComparison(ReapMark own, List<ProbeAnswer> members) {
     UNKNOWN,
     /** The disk has followed all reaped deletes. */
     CURRENT,
-    /** The disk lacks a reaped delete, and all other members have newer data. */
+    /** The disk lacks a reaped delete, and each partition has a replica with newer data. */
     OUTDATED,
     /**
-     * The disk lacks a reaped delete, and another member does too or is empty. The data may be the
-     * only copy, for example after a restore of all nodes.
+     * The disk lacks a reaped delete, and so many other members do too, or are empty, that it may
+     * have the only copy of a partition.
      */
     OUTDATED_LIKE_OTHERS,
-    /** The restored disk lacks a reaped delete, and the missing members decide what follows. */
+    /** The disk lacks a reaped delete, and the missing members decide what follows. */
     UNDECIDED
   }
 
@@ -42,24 +42,23 @@ record DiskComparison(ReapMark own, List<ProbeAnswer> members) {
     return members.stream().mapToLong(member -> member.mark().stored()).max().orElse(0);
   }
 
-  Age age() {
-    if (members.isEmpty()) return Age.UNKNOWN;
-    if (!own.isOlderThan(agreed())) return Age.CURRENT;
-    return lacking() == 0 ? Age.OUTDATED : Age.OUTDATED_LIKE_OTHERS;
-  }
-
   /**
-   * The age of restored data. Several backups can be outdated, and each node decides alone. The
-   * data therefore goes only when so many members are current that each partition has one.
+   * Several disks can be lost or outdated, and each node decides alone. The data therefore goes
+   * only when so many members are current that each partition has one.
    *
    * @param ringSize the number of members, with this node
    */
-  Age ageOfRestored(int ringSize, int replicas) {
-    Age age = age();
-    if (age == Age.UNKNOWN || age == Age.CURRENT) return age;
+  Age age(int ringSize, int replicas) {
+    if (members.isEmpty()) return Age.UNKNOWN;
+    if (!own.isOlderThan(agreed())) return Age.CURRENT;
     int dispensable = Math.min(replicas, ringSize) - 1;
     if (lacking() >= dispensable) return Age.OUTDATED_LIKE_OTHERS;
     return members.size() - lacking() >= ringSize - dispensable ? Age.OUTDATED : Age.UNDECIDED;
+  }
+
+  /** The latest ring that a member has. */
+  long ringEpoch() {
+    return members.stream().mapToLong(ProbeAnswer::ringEpoch).max().orElse(0);
   }
 
   /** The number of members that are empty or outdated. */

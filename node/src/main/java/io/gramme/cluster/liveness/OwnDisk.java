@@ -11,8 +11,8 @@ public interface OwnDisk {
   /** Whether the node started without data and its peers have not restored it yet. */
   boolean isEmptied();
 
-  /** Whether the data comes from a backup, and was not compared with all its replicas yet. */
-  boolean isRestored();
+  /** Whether it has kept outdated data under a new mark, and its peers have not repaired it yet. */
+  boolean hasUnrepairedOutdatedData();
 
   /** Whether the backup has no reap mark, but is too young to lack a reaped delete. */
   boolean isCurrentByTime();
@@ -26,8 +26,17 @@ public interface OwnDisk {
   /** Whether this start, or one since a restore, has acknowledged writes that others may lack. */
   boolean hasAcknowledgedWrites();
 
-  /** Makes {@link #hasAcknowledgedWrites} outlast this start, if it is true. Does not block. */
+  /**
+   * Whether an earlier start has acknowledged writes before all members had judged the disk. A
+   * snapshot from that time says so too, although the ring has all its writes.
+   */
+  boolean hasEarlierWrites();
+
+  /** Records for later starts whether this one has acknowledged writes. Does not block. */
   void rememberWrites();
+
+  /** Undoes {@link #rememberWrites}, because all members have judged the disk. Does not block. */
+  void forgetWrites();
 
   /** Rejects requests of clients until {@link #serve}. */
   void hold();

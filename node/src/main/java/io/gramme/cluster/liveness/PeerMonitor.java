@@ -453,7 +453,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
         BuildVersion.OURS.number(),
         cluster.downAddresses(),
         disk.mark(),
-        disk.isEmptied(),
+        disk.lacksData(),
         dependencies.syncMark().getAsLong());
   }
 

@@ -29,7 +29,8 @@ import java.util.Set;
  * @param downAddresses addresses of earlier starts of any node that its cluster has not removed
  *     yet. A node with such an address cannot join
  * @param mark the highest reap mark of its disk
- * @param isEmptied whether it started without data and its peers have not restored it yet
+ * @param isEmptied whether it started without data, or has kept outdated data, and its peers have
+ *     not repaired it yet
  * @param syncMark grows while its disk takes writes; 0 if it has none
  */
 public record ProbeAnswer(

@@ -343,12 +343,13 @@ record RingRules(NodeDescriptor self) {
   /**
    * The addresses at which members that moved may answer: the seeds, and this node's own earlier
    * address, because two nodes may have exchanged theirs. No member finds a node that has moved, so
-   * without seeds it also asks at the addresses of all others.
+   * without seeds it also asks at the addresses of all others. So does a node that uses no peer:
+   * while it compares an old disk, it receives the present ring in no other way.
    */
-  List<String> searchAddresses(RingState state, List<String> seeds) {
+  List<String> searchAddresses(RingState state, List<String> seeds, Peers peers) {
     Set<String> addresses = new LinkedHashSet<>(seeds);
     state.addresses().of(self.id()).map(NodeAddress::http).ifPresent(addresses::add);
-    if (seeds.isEmpty() && !addresses.contains(self.http()))
+    if (peers.byId().isEmpty() || seeds.isEmpty() && !addresses.contains(self.http()))
       state.addresses().entries().values().forEach(known -> addresses.add(known.http()));
     addresses.remove(self.http());
     return List.copyOf(addresses);

@@ -35,7 +35,7 @@ final class SeedTasks {
   void update(RingState state, Peers peers) {
     searchAt(
         rules.missesMembers(state, peers)
-            ? rules.searchAddresses(state, dependencies.seeds())
+            ? rules.searchAddresses(state, dependencies.seeds(), peers)
             : List.of());
     boolean isNeeded = state.isBlank() && !dependencies.seeds().isEmpty();
     if (isNeeded == joiner.isPresent()) return;

@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param missingVotes empty while the member has no consistent type
  * @param damageMillis the time at which it last found damaged or lost data
  * @param lostDataMillis the time at which it last returned with an empty or older disk
+ * @param refilledMillis the end of its repair after that; 0 until then
  * @param keptOutdatedMillis the time at which it last kept data that is older than a reaped delete
  * @param certificateFault the reason why others reject its certificate; empty if there is none
  * @param failures empty if no request failed in the last minute
@@ -55,6 +56,7 @@ public record MemberReport(
     List<RaisedBucket> raisedBuckets,
     long damageMillis,
     @JsonInclude(Include.NON_DEFAULT) long lostDataMillis,
+    @JsonInclude(Include.NON_DEFAULT) long refilledMillis,
     @JsonInclude(Include.NON_DEFAULT) long keptOutdatedMillis,
     long damagedTableSinceMillis,
     String certificateFault,
@@ -90,6 +92,7 @@ public record MemberReport(
           new UnverifiedPartitions(0, List.of(), 0),
           Optional.empty(),
           List.of(),
+          0,
           0,
           0,
           0,
@@ -141,6 +144,7 @@ public record MemberReport(
         raisedBuckets,
         damageMillis,
         lostDataMillis,
+        refilledMillis,
         keptOutdatedMillis,
         damagedTableSinceMillis,
         certificateFault,

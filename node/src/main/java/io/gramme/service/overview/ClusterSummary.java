@@ -79,7 +79,7 @@ record ClusterSummary(
     return new ClusterState(
         nowMillis,
         states,
-        summary.map(known -> known.health(known.views(states))),
+        summary.map(known -> known.health(states)),
         members.stream().flatMap(each -> each.reported().transfers().moves().stream()).toList(),
         stagedChanges(),
         commandLine);

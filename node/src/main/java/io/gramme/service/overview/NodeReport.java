@@ -80,6 +80,7 @@ public final class NodeReport {
   private volatile Optional<MemberReport> last = Optional.empty();
   private volatile long damageMillis;
   private volatile long lostDataMillis;
+  private volatile long refilledMillis;
   private volatile long keptOutdatedMillis;
   private long damageCount;
 
@@ -176,6 +177,8 @@ public final class NodeReport {
    */
   public void readFreeSpace(long bytes) {
     lostDataMillis = sources.directory().lostDataMillis();
+    long repairMillis = sources.directory().refilledMillis();
+    refilledMillis = lostDataMillis != 0 && repairMillis >= lostDataMillis ? repairMillis : 0;
     keptOutdatedMillis = sources.directory().keptData().outdatedMillis();
     space = Optional.of(new DiskSpace(bytes, sources.directory().minFreeBytes()));
   }
@@ -246,6 +249,7 @@ public final class NodeReport {
         BucketQuorums.raisedBuckets(view.antiEntropy().raised()),
         damageMillis,
         lostDataMillis,
+        refilledMillis,
         keptOutdatedMillis,
         conditions.since(DAMAGED_TABLE),
         view.tls().flatMap(NodeTls::fault).orElse(""),

@@ -116,7 +116,8 @@ final class RingSummary {
   }
 
   /** The availability of the replicas, and its effect on requests. */
-  synchronized RingHealth health(MemberViews views) {
+  synchronized RingHealth health(List<MemberState> members) {
+    MemberViews views = views(members);
     Set<NodeId> serving = views.ids();
     if (!availabilities.containsKey(serving)) {
       availabilities.clear();
@@ -129,7 +130,8 @@ final class RingSummary {
         failing(views.conditions()),
         buckets,
         votes.map(all -> all.facts(views)).orElse(VoteFacts.NONE),
-        awaited);
+        awaited,
+        new LostReplicas(ring, quorums).bucketsOf(members));
   }
 
   /** The requests that fail in any of these views. */

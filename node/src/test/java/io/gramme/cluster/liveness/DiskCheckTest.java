@@ -23,6 +23,14 @@ class DiskCheckTest {
           RingIdentity.NONE, 1, 3, Map.of(BOB, "bob:8098", CAT, "cat:8098"), Map.of(), true);
 
   private static final ReapMark OLD = new ReapMark(4, 4);
+  private static final PeerEndpoints FOUR =
+      new PeerEndpoints(
+          RingIdentity.NONE,
+          1,
+          4,
+          Map.of(BOB, "bob:8098", CAT, "cat:8098", DAN, "dan:8098"),
+          Map.of(),
+          true);
   private static final PeerEndpoints FIVE =
       new PeerEndpoints(
           RingIdentity.NONE,
@@ -122,22 +130,59 @@ class DiskCheckTest {
     assertThat(disk.mark()).isEqualTo(ReapMark.FIRST);
   }
 
-  /** For example after a restore of all nodes from snapshots of different times. */
+  /** Three of four hosts have lost their disks, and the one with a snapshot starts first. */
   @Test
-  void keepsDataWhenAnotherMemberIsOutdatedToo() {
-    MemoryDisk disk = new MemoryDisk(new ReapMark(4, 4));
-    ProbeAnswer older = answer(BOB, new ReapMark(5, 5), false);
-    assertThat(check(disk).mayUsePeers(List.of(older, current(CAT)), RING)).isTrue();
-    assertThat(disk.setAsideReason()).isEmpty();
+  void keepsSnapshotThatHasTheOnlyCopyOfAPartition() {
+    MemoryDisk disk = new MemoryDisk(OLD);
+    DiskCheck check = check(disk);
+    assertThat(check.mayUsePeers(List.of(current(DAN)), FOUR)).isFalse();
+    assertThat(check.mayUsePeers(List.of(answer(BOB, ReapMark.NEW, true)), FOUR)).isFalse();
+    assertThat(check.lacksData()).isFalse();
+
+    assertThat(check.mayUsePeers(List.of(answer(CAT, ReapMark.NEW, true)), FOUR)).isTrue();
+    assertThat(disk.requests()).isZero();
     assertThat(disk.mark().stored()).isEqualTo(7);
+    assertThat(check.lacksData()).as("its new mark hides its age").isTrue();
   }
 
   @Test
-  void keepsDataWhileAnotherMemberIsEmpty() {
-    MemoryDisk disk = new MemoryDisk(new ReapMark(4, 4));
-    ProbeAnswer emptied = answer(BOB, new ReapMark(7, 7), true);
-    assertThat(check(disk).mayUsePeers(List.of(emptied, current(CAT)), RING)).isTrue();
-    assertThat(disk.setAsideReason()).isEmpty();
+  void setsDataAsideOnlyWithThePresentRing() {
+    MemoryDisk disk = new MemoryDisk(OLD);
+    DiskCheck check = check(disk);
+    var answers = List.of(afterJoin(BOB, new ReapMark(7, 7)));
+    assertThat(check.mayUsePeers(answers, RING)).isFalse();
+    assertThat(disk.requests()).isZero();
+
+    check.mayUsePeers(answers, AFTER_JOIN);
+    assertThat(disk.requests()).isOne();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void keepsWritesOfAnEarlierStartUnlessAllMembersAreCurrent(boolean isBobCurrent) {
+    MemoryDisk disk = new MemoryDisk(OLD);
+    disk.acknowledgeWrite();
+    check(disk).mayUsePeers(List.of(answer(BOB, OLD, false)), RING);
+    disk.restart();
+    DiskCheck check = check(disk);
+    assertThat(check.mayUsePeers(List.of(current(CAT)), RING)).isFalse();
+    assertThat(disk.requests()).isZero();
+
+    ProbeAnswer bob = isBobCurrent ? current(BOB) : answer(BOB, OLD, false);
+    assertThat(check.mayUsePeers(List.of(bob), RING)).isEqualTo(!isBobCurrent);
+    assertThat(disk.requests()).isEqualTo(isBobCurrent ? 1 : 0);
+  }
+
+  @Test
+  void forgetsWritesWhenAllMembersHaveJudgedTheDisk() {
+    MemoryDisk disk = new MemoryDisk(new ReapMark(7, 7));
+    DiskCheck check = check(disk);
+    disk.acknowledgeWrite();
+    check.mayUsePeers(List.of(current(BOB)), RING);
+    assertThat(disk.hasEarlierWrites()).isTrue();
+
+    check.mayUsePeers(List.of(current(CAT)), RING);
+    assertThat(disk.hasEarlierWrites()).isFalse();
   }
 
   @Test
@@ -193,8 +238,8 @@ class DiskCheckTest {
   }
 
   @Test
-  void judgesRestoredDataAgainWhenANewerMemberFollowsAnEquallyOldOne() {
-    MemoryDisk disk = MemoryDisk.restored(OLD);
+  void judgesOutdatedDataAgainWhenANewerMemberFollowsAnEquallyOldOne() {
+    MemoryDisk disk = new MemoryDisk(OLD);
     DiskCheck check = check(disk);
     assertThat(check.mayUsePeers(List.of(answer(BOB, OLD, false)), RING)).isTrue();
 
@@ -204,8 +249,8 @@ class DiskCheckTest {
 
   /** The empty member takes its mark from the newest one, so nothing shows the age of its data. */
   @Test
-  void reportsRestoredDataThatAnEmptyMemberCanHaveCopied() {
-    MemoryDisk disk = MemoryDisk.restored(OLD);
+  void reportsOutdatedDataThatAnEmptyMemberCanHaveCopied() {
+    MemoryDisk disk = new MemoryDisk(OLD);
     DiskCheck check = check(disk);
     check.mayUsePeers(List.of(answer(BOB, ReapMark.NEW, true)), RING);
 
@@ -215,8 +260,8 @@ class DiskCheckTest {
   }
 
   @Test
-  void doesNotReportRestoredDataThatGoesBeforeItMeetsAPeer() {
-    MemoryDisk disk = MemoryDisk.restored(OLD);
+  void doesNotReportOutdatedDataThatGoesBeforeItMeetsAPeer() {
+    MemoryDisk disk = new MemoryDisk(OLD);
 
     assertThat(check(disk).mayUsePeers(List.of(current(CAT)), RING)).isFalse();
     assertThat(disk.requests()).isOne();
@@ -228,16 +273,16 @@ class DiskCheckTest {
   void keepsAndReportsSnapshotThatHasFirstMetAnEquallyOldOrEmptyMember(boolean isEmpty) {
     MemoryDisk disk = new MemoryDisk(OLD);
     DiskCheck check = check(disk);
-    check.mayUsePeers(List.of(answer(BOB, isEmpty ? ReapMark.NEW : OLD, isEmpty)), RING);
+    check.mayUsePeers(List.of(answer(BOB, isEmpty ? ReapMark.NEW : OLD, isEmpty)), FOUR);
 
-    for (int i = 0; i < 2; i++) assertThat(check.mayUsePeers(List.of(current(CAT)), RING)).isTrue();
+    for (int i = 0; i < 2; i++) assertThat(check.mayUsePeers(List.of(current(CAT)), FOUR)).isTrue();
     assertThat(disk.requests()).isZero();
     assertThat(disk.warnings()).isOne();
   }
 
   @Test
-  void restoredDataWaitsUntilEachPartitionHasACurrentReplica() {
-    MemoryDisk disk = MemoryDisk.restored(OLD);
+  void outdatedDataWaitsUntilEachPartitionHasACurrentReplica() {
+    MemoryDisk disk = new MemoryDisk(OLD);
     DiskCheck check = check(disk);
     for (int i = 0; i < 3; i++) check.mayUsePeers(List.of(), FIVE);
 
@@ -251,8 +296,8 @@ class DiskCheckTest {
   }
 
   @Test
-  void keepsAndReportsRestoredDataThatCanBeTheLastOfAPartition() {
-    MemoryDisk disk = MemoryDisk.restored(OLD);
+  void keepsAndReportsOutdatedDataThatCanBeTheLastOfAPartition() {
+    MemoryDisk disk = new MemoryDisk(OLD);
     DiskCheck check = check(disk);
     var answers = List.of(current(BOB), answer(CAT, OLD, false), answer(DAN, ReapMark.NEW, true));
 
@@ -262,12 +307,12 @@ class DiskCheckTest {
   }
 
   @Test
-  void keepsAndReportsRestoredDataAfterAcknowledgedWrites() {
-    MemoryDisk disk = MemoryDisk.restored(OLD);
+  void keepsAndReportsOutdatedDataAfterAcknowledgedWrites() {
+    MemoryDisk disk = new MemoryDisk(OLD);
     DiskCheck check = check(disk);
     disk.acknowledgeWrite();
     check.mayUsePeers(List.of(), RING);
-    assertThat(disk.remembersWrites()).isTrue();
+    assertThat(disk.hasEarlierWrites()).isTrue();
 
     assertThat(check.mayUsePeers(List.of(current(BOB)), RING)).isTrue();
     assertThat(disk.warnings()).isOne();
@@ -275,7 +320,7 @@ class DiskCheckTest {
 
   @Test
   void keepsBackupWithoutMarkWhileItsTimeIsRecent() {
-    MemoryDisk disk = MemoryDisk.restored(ReapMark.FIRST);
+    MemoryDisk disk = new MemoryDisk(ReapMark.FIRST);
     disk.becomeCurrentByTime();
 
     assertThat(check(disk).mayUsePeers(List.of(current(BOB)), RING)).isTrue();

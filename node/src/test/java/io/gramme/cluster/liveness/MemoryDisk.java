@@ -11,27 +11,22 @@ final class MemoryDisk implements OwnDisk {
   private boolean isServing;
   private boolean isParticipant = true;
   private boolean hasAcknowledgedWrites;
-  private boolean isRestored;
+  private boolean hasEarlierWrites;
   private boolean isCurrentByTime;
-  private boolean remembersWrites;
   private int warnings;
 
   MemoryDisk(ReapMark mark) {
     this.mark = mark;
   }
 
-  static MemoryDisk restored(ReapMark mark) {
-    MemoryDisk disk = new MemoryDisk(mark);
-    disk.isRestored = true;
-    return disk;
+  /** Begins the next start with this disk. */
+  void restart() {
+    hasAcknowledgedWrites = false;
+    isServing = false;
   }
 
   void becomeCurrentByTime() {
     isCurrentByTime = true;
-  }
-
-  boolean remembersWrites() {
-    return remembersWrites;
   }
 
   /** The number of reports that outdated data stays. */
@@ -72,8 +67,8 @@ final class MemoryDisk implements OwnDisk {
   }
 
   @Override
-  public boolean isRestored() {
-    return isRestored;
+  public boolean hasUnrepairedOutdatedData() {
+    return warnings > 0;
   }
 
   @Override
@@ -87,8 +82,18 @@ final class MemoryDisk implements OwnDisk {
   }
 
   @Override
+  public boolean hasEarlierWrites() {
+    return hasEarlierWrites;
+  }
+
+  @Override
   public void rememberWrites() {
-    remembersWrites = hasAcknowledgedWrites;
+    hasEarlierWrites |= hasAcknowledgedWrites;
+  }
+
+  @Override
+  public void forgetWrites() {
+    hasEarlierWrites = false;
   }
 
   @Override

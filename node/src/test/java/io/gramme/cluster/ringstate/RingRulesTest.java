@@ -34,6 +34,8 @@ class RingRulesTest {
   private static final RingState STATE = founded(ANN, BOB, CAT);
   private static final PeerAcceptance ACCEPTED = PeerAcceptance.NONE.with(BOB, "");
 
+  private static final Peers WITH_BOB = new Peers(Map.of(BOB, new Peers.Peer(BOB, "", false)));
+
   @Test
   void rejectsInvalidChange() {
     assertThat(refusal(stage(RingState.BLANK, new Change.Leave(ANN)))).contains("no ring");
@@ -136,17 +138,23 @@ class RingRulesTest {
   @Test
   void searchesForMembersAtSeedsAndOwnEarlierAddress() {
     List<String> seeds = List.of("ann:8098", "new:1");
-    assertThat(RULES.searchAddresses(STATE, seeds)).containsExactly("new:1");
+    assertThat(RULES.searchAddresses(STATE, seeds, WITH_BOB)).containsExactly("new:1");
     RingRules moved = new RingRules(new NodeDescriptor(ANN, 100, "", "new:1", "disk-of-ann", 5));
-    assertThat(moved.searchAddresses(STATE, seeds)).containsExactly("ann:8098");
+    assertThat(moved.searchAddresses(STATE, seeds, WITH_BOB)).containsExactly("ann:8098");
   }
 
   @Test
   void searchesAtAllAddressesOnlyAfterMoveWithoutSeeds() {
-    assertThat(RULES.searchAddresses(STATE, List.of())).isEmpty();
+    assertThat(RULES.searchAddresses(STATE, List.of(), WITH_BOB)).isEmpty();
     RingRules moved = new RingRules(new NodeDescriptor(ANN, 100, "", "new:1", "disk-of-ann", 5));
-    assertThat(moved.searchAddresses(STATE, List.of()))
+    assertThat(moved.searchAddresses(STATE, List.of(), WITH_BOB))
         .containsExactly("ann:8098", "bob:8098", "cat:8098");
+  }
+
+  @Test
+  void searchesAtAllAddressesWhileItUsesNoPeer() {
+    assertThat(RULES.searchAddresses(STATE, List.of("new:1"), Peers.NONE))
+        .containsExactly("new:1", "bob:8098", "cat:8098");
   }
 
   @Test

@@ -49,7 +49,9 @@ public final class SimulatedAddresses {
         new Peers(
             reached.stream()
                 .collect(Collectors.toMap(id -> id, id -> new Peers.Peer(id, "", true))));
-    return rules.missesMembers(state, peers) ? rules.searchAddresses(state, seeds) : List.of();
+    return rules.missesMembers(state, peers)
+        ? rules.searchAddresses(state, seeds, peers)
+        : List.of();
   }
 
   /**

@@ -191,7 +191,33 @@ class BucketSentencesTest {
     three.with(bucket("cache"), Map.of("n_val", 2)).reporting("bob", "lost_data_millis", 1);
     assertThat(three.document().problems()).isEmpty();
     three.reporting("cat", "lost_data_millis", 1);
-    assertThat(three.document().toString()).contains("Keys with few replicas may be lost");
+    assertThat(three.document().toString()).contains("at once may be lost, in bucket cache");
+  }
+
+  @Test
+  void reportsAllBucketsWhenAllPrimariesOfAPartitionWereEmptyAtOnce() {
+    Overviews four = Overviews.of("ann", "bob", "cat", "dan");
+    refill(four, "ann", 1, 5);
+    refill(four, "bob", 2, 4);
+    assertThat(four.document().problems()).isEmpty();
+    refill(four, "cat", 3, 6);
+    assertThat(four.document().problems())
+        .hasSize(3)
+        .allSatisfy(
+            it -> assertThat(it.effect()).contains("lost, in buckets with default quorums"));
+  }
+
+  @Test
+  void reportsNoLossWhenDisksWereReplacedOneAfterAnother() {
+    refill(three, "ann", 1, 2);
+    refill(three, "bob", 3, 6);
+    refill(three, "cat", 4, 5);
+    assertThat(three.document().problems()).isEmpty();
+  }
+
+  private static void refill(Overviews ring, String member, long fromMillis, long untilMillis) {
+    ring.reporting(member, "lost_data_millis", fromMillis)
+        .reporting(member, "refilled_millis", untilMillis);
   }
 
   @Test

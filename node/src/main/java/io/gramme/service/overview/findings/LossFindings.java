@@ -16,12 +16,11 @@ record LossFindings(ClusterState cluster, RingHealth ring) {
   private static final long LOSS_MILLIS = TimeUnit.DAYS.toMillis(1);
 
   List<Problem> problems() {
-    List<MemberState> emptied = recent(MemberReport::lostDataMillis);
-    List<String> fewer = ring.buckets().fewerReplicas();
-    List<String> buckets =
-        emptied.size() > 1 && !fewer.isEmpty() ? fewer : ring.buckets().singleReplica();
     List<Problem> found = new ArrayList<>();
-    if (!buckets.isEmpty()) for (MemberState member : emptied) found.add(lostKeys(member, buckets));
+    for (MemberState member : recent(MemberReport::lostDataMillis)) {
+      List<String> buckets = ring.lostBuckets().getOrDefault(member.id(), List.of());
+      if (!buckets.isEmpty()) found.add(lostKeys(member, buckets));
+    }
     for (MemberState member : recent(MemberReport::keptOutdatedMillis))
       found.add(lostDeletes(member));
     return found;
@@ -46,8 +45,10 @@ record LossFindings(ClusterState cluster, RingHealth ring) {
         List.of(member.id()),
         member.report().lostDataMillis(),
         member.id() + " has returned with an empty or older disk.",
-        "Keys with %s may be lost, in %s. An older disk also brings back their older values and deleted keys."
-            .formatted(areSingle ? "one replica" : "few replicas", Names.first(buckets)),
+        "Keys %s may be lost, in %s. An older disk also brings back their older values and deleted keys."
+            .formatted(
+                areSingle ? "with one replica" : "whose replicas all lacked data at once",
+                Names.first(buckets)),
         "Write them again, or take them from a backup with export --from-backup and import"
             + " --add-missing. That also brings back the keys that were deleted since the backup. "
             + "It leaves older values: import --verify lists the keys that differ, and --overwrite"

@@ -1,6 +1,8 @@
 package io.gramme.service.overview.findings;
 
 import io.gramme.core.ring.ReplicaAvailability;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -12,6 +14,7 @@ import java.util.Set;
  * @param buckets the facts that do not depend on the members
  * @param votes the replicas that do not vote on consistent keys
  * @param awaited the ids of the members without which some transfer cannot end
+ * @param lostBuckets the buckets that can have lost keys, by the ids of the members that lost data
  */
 public record RingHealth(
     int replicas,
@@ -19,10 +22,12 @@ public record RingHealth(
     FailingRequests failing,
     BucketFacts buckets,
     VoteFacts votes,
-    Set<String> awaited) {
+    Set<String> awaited,
+    Map<String, List<String>> lostBuckets) {
 
   public RingHealth {
     awaited = Set.copyOf(awaited);
+    lostBuckets = Map.copyOf(lostBuckets);
   }
 
   /** Whether requests for some keys of any bucket fail. */

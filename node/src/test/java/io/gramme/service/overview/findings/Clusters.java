@@ -38,13 +38,20 @@ final class Clusters {
         new BucketFacts(
             List.of(), List.of(), List.of(), FailingRequests.NONE, new WithoutEffect(0, List.of())),
         VoteFacts.NONE,
-        Set.of());
+        Set.of(),
+        Map.of());
   }
 
   /** A ring whose transfers need these members. */
   static RingHealth awaiting(RingHealth ring, String... members) {
     return new RingHealth(
-        3, ring.availability(), ring.failing(), ring.buckets(), ring.votes(), Set.of(members));
+        3,
+        ring.availability(),
+        ring.failing(),
+        ring.buckets(),
+        ring.votes(),
+        Set.of(members),
+        Map.of());
   }
 
   /** A member whose leave is committed. */

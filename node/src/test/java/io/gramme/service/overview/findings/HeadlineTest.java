@@ -13,6 +13,7 @@ import io.gramme.documents.overview.Move;
 import io.gramme.service.overview.findings.ClusterState.Staged;
 import io.gramme.service.overview.findings.MemberState.Condition;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,8 @@ class HeadlineTest {
             FailingRequests.NONE,
             WHOLE.buckets(),
             VoteFacts.NONE,
-            Set.of());
+            Set.of(),
+            Map.of());
     expect("The only member is up. Every key has 1 replica.", cluster(alone, ANN));
   }
 
