@@ -37,13 +37,13 @@ record Audit(World world, Ring ring) {
   }
 
   private void compareAll() {
-    if (ring.losses.isAnyPossible()) new Settling(world, ring).checkStatus();
+    if (!ring.losses.replaced().isEmpty()) new Settling(world, ring).checkStatus();
     ExportFile export = checkedExport();
     ring.running().forEach(this::compareProperties);
     for (Key key : ring.model.keys()) compareReplicas(key, export.texts(key));
     for (Bucket bucket : ring.model.buckets()) compareQueries(bucket, export);
     for (Key key : ring.model.keys()) accept(key, export.texts(key));
-    ring.losses.clear();
+    new LossWarnings(world, ring).end();
   }
 
   private ExportFile checkedExport() {

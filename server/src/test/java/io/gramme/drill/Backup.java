@@ -1,6 +1,9 @@
 package io.gramme.drill;
 
+import static java.util.stream.Collectors.toSet;
+
 import java.nio.file.Path;
+import java.util.Set;
 
 /** The backup of one member. */
 record Backup(Path file, String id, Night night) {
@@ -13,7 +16,14 @@ record Backup(Path file, String id, Night night) {
     return night.history();
   }
 
+  /** The directory into which it was restored. */
+  Site.Disk restoredIn(Path folder) {
+    Set<Key> keys = night.content().keys().stream().filter(this::hasReplicaOf).collect(toSet());
+    return new Site.Disk(folder, id, history(), night.content(), keys);
+  }
+
   boolean hasReplicaOf(Key key) {
-    return night.primaries().get(key).contains(id);
+    int replicas = night.content().replicas(key.bucket());
+    return night.preferences().get(key).subList(0, replicas).contains(id);
   }
 }

@@ -45,22 +45,6 @@ record BackupChoice(List<Backup> backups) {
     return model;
   }
 
-  void permitLosses(Losses losses) {
-    uncovered().forEach(key -> losses.permit(key, Losses.Row.RESTORE, Permitted.ABSENT));
-  }
-
-  /** A node may keep its older backup only if another member lacks the newest data too. */
-  void permitReturns(Losses losses) {
-    List<Backup> older = backups.stream().filter(it -> it.night() != newest()).toList();
-    if (newest().members().size() - backups.size() + older.size() < 2) return;
-    for (Key key : newest().content().keys()) {
-      Permitted states = newest().content().stored(key);
-      for (Backup backup : older)
-        states = states.mergedWith(key, backup.night().content().stored(key));
-      losses.permit(key, Losses.Row.OLD_BACKUP_KEPT, states);
-    }
-  }
-
   private int lastReplica(Key key) {
     return backups.stream()
         .filter(it -> it.hasReplicaOf(key))

@@ -14,22 +14,30 @@ final class BackupSteps {
   /** Backs up all members that run. After a complete night, it verifies the folder. */
   static void backUp(Scene scene) {
     Ring ring = scene.ring();
-    scene.world().backups.awaitNextNight(!scene.is("one-by-one"));
     if (scene.is("one-by-one")) {
+      scene.world().backups.awaitNextNight(false);
       Commands commands = scene.world().commands;
       // The manual forbids a pause between them.
       Waiting.together(
           ring.running(), id -> commands.run("backup --node %s", ring.address(id)).requireDone());
       Night.Form form = ring.isWhole() ? Night.Form.ONE_BY_ONE : Night.Form.ONE_MEMBER;
       scene.world().backups.onBackups(ring, form, ring.running());
-    } else if (ring.isWhole()) {
-      scene.atRing("backup --all %s", keepOption(scene)).requireDone();
-      scene.world().backups.onBackups(ring, Night.Form.COMPLETE_RUN, ring.running());
-      if (keep(scene) > 0) scene.world().backups.onPruned(ring, keep(scene));
-      ring.hasFailedBackup = false;
-    } else onFailedRun(scene, scene.atRing("backup --all %s", keepOption(scene)), scene.victim());
+    } else if (ring.isWhole()) backUpAll(scene);
+    else {
+      scene.world().backups.awaitNextNight(true);
+      onFailedRun(scene, scene.atRing("backup --all %s", keepOption(scene)), scene.victim());
+    }
     scene.world().backups.audit();
     if (ring.isWhole()) verify(scene);
+  }
+
+  static void backUpAll(Scene scene) {
+    Ring ring = scene.ring();
+    scene.world().backups.awaitNextNight(true);
+    scene.atRing("backup --all %s", keepOption(scene)).requireDone();
+    scene.world().backups.onBackups(ring, Night.Form.COMPLETE_RUN, ring.running());
+    if (keep(scene) > 0) scene.world().backups.onPruned(ring, keep(scene));
+    ring.hasFailedBackup = false;
   }
 
   /** Backs up all members while one cannot write to its folder. */

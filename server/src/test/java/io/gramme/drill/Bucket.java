@@ -74,6 +74,12 @@ enum Bucket {
     return this + " --type " + type;
   }
 
+  /** The words that name it in a warning, if it has properties of its own. */
+  String inWarnings() {
+    if (this == NAMES) return "bucket type " + type;
+    return "bucket " + (type.equals("default") ? "" : type + "/") + this;
+  }
+
   /** The JSON value that has this text. */
   String value(String text) {
     return "{\"v\":\"%s\",\"padding\":\"%s\"}".formatted(text, text.endsWith(LARGE) ? PADDING : "");

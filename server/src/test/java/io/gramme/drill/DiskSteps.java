@@ -2,22 +2,30 @@ package io.gramme.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gramme.process.RunningDisk;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 
 /** Gives a member an empty disk, an old one, or a restored one. */
 final class DiskSteps {
+
+  private static final String PERMIT = "voter-permit";
 
   private DiskSteps() {}
 
   static void wipe(Scene scene) {
     String id = scene.victim();
     if (scene.is("snapshot") && scene.ring().isWhole()) {
-      startMemberFrom(scene, outdatedSnapshot(scene, id));
+      Site.Disk snapshot = snapshot(scene, id);
+      scene.note("write the keys of %s", id);
+      for (Key key : scene.ring().keysOf(id)) scene.client().write(key, scene.world().newText());
+      awaitLaterSyncMark(scene.ring(), snapshot);
+      startMemberFrom(scene, snapshot);
+      requireNewPermit(scene.ring(), snapshot);
       return;
     }
     scene.site().stop(List.of(scene.ring().members.get(id)));
@@ -25,21 +33,18 @@ final class DiskSteps {
     startEmpty(scene, id);
   }
 
-  /**
-   * Takes a snapshot of a running member, and changes its keys. By Guarantees, peers miss a
-   * snapshot that lacks only the last seconds, so the step waits until they have seen the change.
-   */
-  private static Site.Disk outdatedSnapshot(Scene scene, String id) {
-    Ring ring = scene.ring();
-    Site.Disk disk =
-        new Site.Disk(scene.world().newPath("disk"), id, ring.history, ring.lastSeenBy(id));
+  /** Copies the disk of a running member. */
+  static Site.Disk snapshot(Scene scene, String id) {
+    Site.Disk disk = scene.ring().diskOf(id, scene.world().newPath("disk"));
     scene.note("take a snapshot of %s while it runs", id);
-    RunningDisk original = new RunningDisk(ring.members.get(id).data());
+    RunningDisk original = new RunningDisk(scene.ring().members.get(id).data());
     Waiting.until(() -> Fault.require(original.copyTo(disk.folder()), "%s keeps writing", id));
-    List<Key> keys =
-        scene.model().keys().stream().filter(it -> ring.primaries(it).contains(id)).toList();
-    scene.note("write the %d keys of %s", keys.size(), id);
-    for (Key key : keys) scene.client().write(key, scene.world().newText());
+    return disk;
+  }
+
+  /** By Guarantees, peers miss a snapshot that lacks only the last seconds. */
+  static void awaitLaterSyncMark(Ring ring, Site.Disk disk) {
+    String id = disk.id();
     String directory =
         Response.document(ring.address(id), "/internal/self").path("directory").asText();
     long copied = new RunningDisk(disk.folder()).syncMarkOf(directory);
@@ -51,7 +56,26 @@ final class DiskSteps {
                   "%s does not learn that %s has written",
                   host.name(),
                   id));
-    return disk;
+  }
+
+  /** A snapshot has forgotten its latest votes and changes, so it must not continue either. */
+  static void requireNewPermit(Ring ring, Site.Disk snapshot) {
+    List<String> copied = permitIn(snapshot.folder());
+    Path data = ring.members.get(snapshot.id()).data();
+    Waiting.until(
+        () ->
+            Fault.require(
+                copied.isEmpty() || !copied.equals(permitIn(data)),
+                "%s keeps the permit of its snapshot",
+                snapshot.id()));
+  }
+
+  private static List<String> permitIn(Path data) {
+    try {
+      return Folders.read(data.resolve(PERMIT));
+    } catch (UncheckedIOException missing) {
+      return List.of();
+    }
   }
 
   /** The disks of the stopped member; otherwise those of all members, and of former ones. */
@@ -84,7 +108,7 @@ final class DiskSteps {
     Ring ring = scene.ring();
     String id = scene.is("later") ? scene.one(ring.running()) : scene.victim();
     if (!scene.is("last") && ring.running().contains(id)) BackupSteps.backUpOne(scene, id);
-    Optional<Site.Disk> disk = scene.world().backups.newestOf(id).flatMap(it -> unpack(scene, it));
+    Optional<Site.Disk> disk = restoreLast(scene, id);
     if (scene.is("later")) {
       disk.ifPresent(ring.site.oldDisks::add);
       ring.site.restored = disk;
@@ -92,21 +116,23 @@ final class DiskSteps {
     else startEmpty(scene, id);
   }
 
+  static Optional<Site.Disk> restoreLast(Scene scene, String id) {
+    return scene.world().backups.newestOf(id).flatMap(it -> unpack(scene, it));
+  }
+
   /** Empty if the backup is too old. The remedy is an empty disk. */
   private static Optional<Site.Disk> unpack(Scene scene, Backup backup) {
     Path folder = scene.world().newPath("disk");
     Outcome restore =
         scene.world().commands.run("restore --from %s --data %s", backup.file(), folder);
-    Night night = backup.night();
-    if (restore.isDone())
-      return Optional.of(new Site.Disk(folder, backup.id(), night.history(), night.content()));
+    if (restore.isDone()) return Optional.of(backup.restoredIn(folder));
     restore.requireRefusal("empty data directory");
     Fault.require(Folders.walk(folder).size() <= 1, "files are left after %s", restore);
     return Optional.empty();
   }
 
   private static void startEmpty(Scene scene, String id) {
-    start(scene, id, emptyHost(scene, id), key -> Permitted.ABSENT);
+    start(scene, id, emptyHost(scene, id), List.of());
   }
 
   private static void startMemberFrom(Scene scene, Site.Disk disk) {
@@ -118,15 +144,15 @@ final class DiskSteps {
       return;
     }
     Host host = emptyHost(scene, disk.id());
-    install(scene, disk, host);
+    install(scene, disk, host, true);
     if (disk.history().equals(ring.history)) {
-      start(scene, disk.id(), host, key -> disk.content().stored(key).or(Permitted.ABSENT));
+      start(scene, disk.id(), host, List.of(disk));
       return;
     }
     ring.site.start(Map.of(disk.id(), host));
     awaitRefusal(ring, disk.id(), host, owner.isPresent() ? "runs at" : "another ring");
     ring.site.wipe(host);
-    start(scene, disk.id(), host, key -> Permitted.ABSENT);
+    start(scene, disk.id(), host, List.of());
   }
 
   /**
@@ -156,7 +182,7 @@ final class DiskSteps {
   private static void startFormerMember(Scene scene, Site.Disk disk) {
     Ring ring = scene.ring();
     Host host = ring.spareHost(scene.random());
-    install(scene, disk, host);
+    install(scene, disk, host, true);
     ring.site.start(Map.of(disk.id(), host));
     JsonNode epoch = Response.document(ring.address(), "/admin/ring").path("epoch");
     Waiting.until(
@@ -169,11 +195,18 @@ final class DiskSteps {
     scene.atRing("clear").requireDone();
   }
 
-  /** Guarantees asks for the removal of the permit before the start from a snapshot. */
-  private static void install(Scene scene, Site.Disk disk, Host host) {
+  /**
+   * Guarantees asks for the removal of the permit, because peers can miss a snapshot. Most
+   * operators forget it.
+   *
+   * @param isNoticed whether a member has seen the node run after the copy
+   */
+  static void install(Scene scene, Site.Disk disk, Host host, boolean isNoticed) {
     scene.note("copy %s, a directory of %s, to %s", disk.folder(), disk.id(), host.name());
     Folders.copy(disk.folder(), host.data());
-    Folders.deleteFile(host.data().resolve("voter-permit"));
+    if (isNoticed && scene.random().nextInt(4) > 0) return;
+    scene.note("delete its %s", PERMIT);
+    Folders.deleteFile(host.data().resolve(PERMIT));
   }
 
   /** Takes the disk of a member away, and returns its host or another one. */
@@ -184,10 +217,9 @@ final class DiskSteps {
     return scene.random().nextInt(3) == 0 ? scene.ring().spareHost(scene.random()) : old;
   }
 
-  private static void start(Scene scene, String id, Host host, Function<Key, Permitted> remains) {
+  private static void start(Scene scene, String id, Host host, List<Site.Disk> older) {
     Ring ring = scene.ring();
-    for (Key key : ring.onlyOn(id))
-      ring.losses.permit(key, Losses.Row.LOST_DISK, remains.apply(key));
+    new StartedDisks(ring, Set.of(id), older).permitLosses(Losses.Row.LOST_DISK, true);
     ring.members.put(id, host);
     ring.site.start(Map.of(id, host));
     ring.onWhole();

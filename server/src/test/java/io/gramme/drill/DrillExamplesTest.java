@@ -38,6 +38,8 @@ class DrillExamplesTest {
         "an old disk sends a key to a former replica | 32 stop/one/a/8 start/one/a/74 resize/commit/a/93 write/siblings/a/88 old-disk/latest/a/70",
         "a mirror finds a key with hidden siblings equal | 39 mirror/interrupted/a/34 restore-ring/earlier/a/65 restore-beside/earlier/a/43 mirror/once/b/64",
         "a snapshot of the last run looks like a crash | 1 wipe/snapshot/a/1",
+        "a snapshot drops the only copy | 7333 disaster/three/a/5",
+        "all primaries are empty without a warning | 7352 disaster/three/a/34",
       })
   void findsNoFaultInSequenceThatHadOne(String fault, String steps, @TempDir Path work) {
     assertThat(DrillTest.faults(work, "--replay", steps)).as(fault).isEmpty();

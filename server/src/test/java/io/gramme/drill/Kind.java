@@ -8,7 +8,7 @@ import java.util.function.Consumer;
  * The kinds of steps, with their variants.
  *
  * <p>An ordered pair of kinds is <em>possible</em> unless the first never leaves the members as the
- * second needs them. At most one member of a ring is stopped at a time.
+ * second needs them. At most one member of a ring is stopped between two steps.
  */
 enum Kind {
   WRITE(Members.ANY, DataSteps::write, "values siblings"),
@@ -19,6 +19,7 @@ enum Kind {
   START(Members.STARTS_ONE, Scene::makeWhole, "one"),
   WIPE(Members.ENDS_WITH_ALL, DiskSteps::wipe, "one snapshot"),
   OLD_DISK(Members.ENDS_WITH_ALL, DiskSteps::startOld, "latest any"),
+  DISASTER(Members.ENDS_WITH_ALL, DisasterStep::perform, "two three all"),
   MOVE(Members.ENDS_WITH_ALL, MemberSteps::move, "one all"),
   RESIZE(Members.ENDS_WITH_ALL, MemberSteps::resize, "commit resize"),
   REPLACE(Members.ENDS_WITH_ALL, MemberSteps::replace, "one"),

@@ -84,7 +84,8 @@ final class MemberSteps {
     if (!commit.isDone()) {
       // For a dead node, "Replace a dead node" asks for the force after this objection.
       commit.requireRefusal("bring back the node");
-      ring.losses.onWarning(Losses.Warning.LOST_KEYS);
+      ring.losses.onWarningOfLoss(
+          ring.onlyOn(old).stream().filter(it -> commit.says(it.bucket().inWarnings())).toList());
       for (Key key : ring.onlyOn(old))
         ring.losses.permit(key, Losses.Row.FORCED_REMOVAL, Permitted.ABSENT);
       scene.world().commands.run("commit --force --node %s", ring.address()).requireDone();

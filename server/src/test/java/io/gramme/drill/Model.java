@@ -35,6 +35,14 @@ final class Model {
   private final Map<Bucket, Map<String, String>> properties = new EnumMap<>(Bucket.class);
   private final Map<Key, Integer> changes = new HashMap<>();
 
+  /** The number of the last change after which a key can have had no value. */
+  private final Map<Key, Integer> deletes = new HashMap<>();
+
+  /** What an audit has seen of states with hidden siblings. */
+  private final Map<Siblings, Set<String>> winners = new HashMap<>();
+
+  private record Siblings(Key key, Set<String> texts) {}
+
   /** The model of a new ring. */
   Model(List<Bucket> buckets) {
     this.buckets = buckets;
@@ -45,6 +53,8 @@ final class Model {
     Model copy = new Model(buckets);
     copy.keys.putAll(keys);
     copy.changes.putAll(changes);
+    copy.deletes.putAll(deletes);
+    copy.winners.putAll(winners);
     buckets.forEach(bucket -> copy.properties.get(bucket).putAll(properties(bucket)));
     return copy;
   }
@@ -69,7 +79,8 @@ final class Model {
 
   /** What a read may return of these states. */
   Permitted shown(Key key, Permitted stored) {
-    return hidesSiblings(key.bucket()) ? stored.winners() : stored;
+    if (!hidesSiblings(key.bucket())) return stored;
+    return stored.map(state -> winners.getOrDefault(new Siblings(key, state), state)).winners();
   }
 
   /** The states of a key that read as a copied one. No copy writes them, so they hide siblings. */
@@ -81,6 +92,7 @@ final class Model {
   void put(Key key, Permitted permitted) {
     keys.put(key, permitted);
     changes.merge(key, 1, Integer::sum);
+    if (permitted.mayBeAbsent()) deletes.put(key, changesOf(key));
   }
 
   /** Permits further states, after a request with an unknown outcome. */
@@ -91,11 +103,22 @@ final class Model {
   /** Keeps the states that explain what the settled ring has shown. */
   void narrow(Key key, Set<String> seen) {
     keys.put(key, stored(key).filter(it -> shown(key, Permitted.of(it)).states().contains(seen)));
+    if (!hidesSiblings(key.bucket())) return;
+    for (Set<String> state : stored(key).states())
+      if (state.size() > 1) winners.put(new Siblings(key, state), seen);
   }
 
   /** Whether a step has changed a key since this copy was made. */
   boolean hasChanged(Key key, Model earlier) {
-    return !changes.getOrDefault(key, 0).equals(earlier.changes.getOrDefault(key, 0));
+    return changesOf(key) != earlier.changesOf(key);
+  }
+
+  int changesOf(Key key) {
+    return changes.getOrDefault(key, 0);
+  }
+
+  boolean mayBeDeletedSince(Key key, Model earlier) {
+    return deletes.getOrDefault(key, 0) > earlier.changesOf(key);
   }
 
   boolean mayBeEmpty(Bucket bucket) {
@@ -118,12 +141,19 @@ final class Model {
   void set(Bucket bucket, String property, String value) {
     properties.get(bucket).put(property, value);
     if (hidesSiblings(bucket))
-      bucket.keys().forEach(key -> keys.put(key, stored(key).or(stored(key).winners())));
+      bucket.keys().forEach(key -> keys.put(key, stored(key).or(visible(key))));
+    else forgetWinners(bucket);
   }
 
   void resetProperties(Bucket bucket) {
     properties.put(bucket, new TreeMap<>(DEFAULTS));
     if (bucket == Bucket.CARTS) properties.get(bucket).put("allow_mult", "true");
+    forgetWinners(bucket);
+  }
+
+  /** An import can now write the same siblings with other times. */
+  private void forgetWinners(Bucket bucket) {
+    winners.keySet().removeIf(it -> it.key().bucket() == bucket);
   }
 
   int replicas(Bucket bucket) {

@@ -1,6 +1,5 @@
 package io.gramme.drill;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -17,7 +16,7 @@ record Night(
     History history,
     Model content,
     List<String> members,
-    Map<Key, List<String>> primaries) {
+    Map<Key, List<String>> preferences) {
 
   enum Form {
     COMPLETE_RUN,
@@ -27,10 +26,9 @@ record Night(
   }
 
   static Night of(int number, Form form, Ring ring) {
-    Map<Key, List<String>> primaries = new HashMap<>();
-    ring.model.keys().forEach(key -> primaries.put(key, ring.primaries(key)));
     List<String> members = List.copyOf(ring.members.keySet());
-    return new Night(number, form, ring.history, ring.model.copy(), members, primaries);
+    return new Night(
+        number, form, ring.history, ring.model.copy(), members, Map.copyOf(ring.preferences));
   }
 
   boolean isComplete() {

@@ -41,8 +41,13 @@ record Permitted(Set<Set<String>> states) {
 
   /** These states, the others, and those in which the texts of two meet as concurrent writes. */
   Permitted mergedWith(Key key, Permitted other) {
+    return or(other).or(joinedWith(key, other));
+  }
+
+  /** The states in which the texts of one of these and of one of the others meet. */
+  Permitted joinedWith(Key key, Permitted other) {
     boolean adds = key.bucket().form == Bucket.Form.COUNTER;
-    Permitted all = or(other);
+    Permitted all = NOTHING;
     for (Set<String> theirs : other.states)
       all = all.or(map(own -> adds ? sum(own, theirs) : union(own, theirs)));
     return all;

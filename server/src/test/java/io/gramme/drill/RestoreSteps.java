@@ -2,9 +2,12 @@ package io.gramme.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Restores a whole ring, or sends backups into a running one. */
 final class RestoreSteps {
@@ -29,9 +32,10 @@ final class RestoreSteps {
         scene.is("newest")
             ? fromFolders(scene, directories)
             : fromFiles(scene, earlierNight(scene), directories);
-    Ring ring = new Ring(site, world.historyAfter(used.newest().history()), used.content());
-    used.permitLosses(ring.losses);
-    used.permitReturns(ring.losses);
+    Night newest = used.newest();
+    Ring ring = new Ring(site, world.historyAfter(newest.history()), newest.content().copy());
+    ring.preferences.putAll(newest.preferences());
+    permitLosses(ring, used, directories);
     for (String id : used.newest().members())
       if (before.containsKey(id)) ring.members.put(id, before.get(id));
     for (String id : used.newest().members())
@@ -40,6 +44,16 @@ final class RestoreSteps {
       Folders.move(directories.resolve(backup.id()), ring.members.get(backup.id()).data());
     site.ring = Optional.of(ring);
     site.start(ring.members);
+  }
+
+  /** The operator has chosen the backups, so their older states need no warning. */
+  private static void permitLosses(Ring ring, BackupChoice used, Path directories) {
+    Set<String> lacking = new TreeSet<>(used.newest().members());
+    List<Site.Disk> older = new ArrayList<>();
+    for (Backup backup : used.backups())
+      if (backup.night() == used.newest()) lacking.remove(backup.id());
+      else older.add(backup.restoredIn(directories.resolve(backup.id())));
+    new StartedDisks(ring, lacking, older).permitLosses(Losses.Row.RESTORE, false);
   }
 
   private static BackupChoice earlierNight(Scene scene) {
@@ -104,8 +118,9 @@ final class RestoreSteps {
     for (Bucket bucket : content.buckets())
       content.properties(bucket).forEach((name, value) -> ring.model.set(bucket, name, value));
     for (Key key : content.keys()) ring.model.put(key, content.stored(key));
-    use.choice().permitLosses(ring.losses);
-    if (use.hasWarned()) ring.losses.onWarning(Losses.Warning.LOST_KEYS);
+    List<Key> uncovered = use.choice().uncovered();
+    uncovered.forEach(key -> ring.losses.permit(key, Losses.Row.RESTORE, Permitted.ABSENT));
+    if (use.hasWarned()) ring.losses.onWarningOfLoss(uncovered);
   }
 
   /** Backups with gaps are sent as far as they go, so the next attempt needs a new ring. */

@@ -1,10 +1,13 @@
 package io.gramme.drill;
 
+import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -52,9 +55,15 @@ final class Ring {
     stopped = Optional.empty();
   }
 
-  /** The content of the ring when a member last took part in it. */
-  Model lastSeenBy(String id) {
-    return stopped.equals(Optional.of(id)) ? atStop : model.copy();
+  /** A copy of a member's disk, with the content of the ring when that member last took part. */
+  Site.Disk diskOf(String id, Path copy) {
+    Model content = stopped.equals(Optional.of(id)) ? atStop : model.copy();
+    Set<Key> keys = new HashSet<>();
+    preferences.forEach(
+        (key, list) -> {
+          if (list.subList(0, content.replicas(key.bucket())).contains(id)) keys.add(key);
+        });
+    return new Site.Disk(copy, id, history, content, keys);
   }
 
   List<String> running() {
@@ -72,6 +81,11 @@ final class Ring {
 
   List<String> primaries(Key key) {
     return preferences.get(key).subList(0, model.replicas(key.bucket()));
+  }
+
+  /** The keys of which a member is a primary. */
+  List<Key> keysOf(String id) {
+    return model.keys().stream().filter(key -> primaries(key).contains(id)).toList();
   }
 
   /** The keys of which a member has the only replica. */

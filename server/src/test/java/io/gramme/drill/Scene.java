@@ -39,7 +39,7 @@ record Scene(World world, Ring ring, String variant, Random random) {
     return Dice.one(random, choices);
   }
 
-  /** The stopped member, or else any. No step takes a second member away. */
+  /** The stopped member, or else any, so that no second member is away. */
   String victim() {
     String any = one(ring.members.keySet());
     return ring.stopped().orElse(any);

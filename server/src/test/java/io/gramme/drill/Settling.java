@@ -66,36 +66,27 @@ record Settling(World world, Ring ring) {
     Fault.require(identities.size() == 1, "%s has the identities %s", ring, identities);
   }
 
-  /** Requires a status without warnings. It notes a warning of a loss, and ends it. */
+  /** Requires a status without warnings, apart from those of possible losses, which it notes. */
   void checkStatus() {
     Outcome status = world.commands.look("status --cluster --json --node %s", ring.address());
     if (status.isDone()) return;
     JsonNode problems = Response.parse(status.out()).path("problems");
     Fault.require(!problems.isEmpty(), "%s", status);
-    for (JsonNode problem : problems) {
-      String kind = problem.path("kind").asText();
-      if (kind.equals("keys_lost")) onWarning(problem, Losses.Warning.LOST_KEYS, "lost-data");
-      if (kind.equals("outdated_data_kept") && ring.losses.isPossible(Losses.Warning.RETURNED_KEYS))
-        onWarning(problem, Losses.Warning.RETURNED_KEYS, "kept-outdated-data");
+    for (JsonNode problem : problems)
       Fault.require(
-          problem.path("severity").asText().equals("info") || isExpected(kind),
-          "the status of %s has the problem %s: %s",
+          problem.path("severity").asText().equals("info") || isExpected(problem),
+          "the status of %s has the problem %s: %s %s",
           ring,
-          kind,
-          problem.path("text").asText());
-    }
+          problem.path("kind").asText(),
+          problem.path("text").asText(),
+          problem.path("effect").asText());
   }
 
-  private boolean isExpected(String kind) {
+  private boolean isExpected(JsonNode problem) {
+    String kind = problem.path("kind").asText();
     return OF_SPEED.contains(kind)
         || kind.equals(OF_PAST_REQUESTS)
-        || kind.equals("backup_failed") && ring.hasFailedBackup;
-  }
-
-  /** The warning ends when the operator deletes its file. */
-  private void onWarning(JsonNode problem, Losses.Warning warning, String file) {
-    if (ring.losses.onWarning(warning))
-      world.transcript.add("the status warns: %s", problem.path("text").asText());
-    for (Host host : ring.members.values()) Folders.deleteFile(host.data().resolve(file));
+        || kind.equals("backup_failed") && ring.hasFailedBackup
+        || new LossWarnings(world, ring).accepts(problem);
   }
 }

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The hosts of one ring, and the disks that its operator has put aside. */
@@ -19,8 +20,9 @@ final class Site {
    * A data directory that no node uses.
    *
    * @param content the model of its ring when the directory was last current
+   * @param keys those of which it had a replica then
    */
-  record Disk(Path folder, String id, History history, Model content) {}
+  record Disk(Path folder, String id, History history, Model content, Set<Key> keys) {}
 
   final String name;
   final List<Host> hosts;
@@ -74,6 +76,6 @@ final class Site {
   void keepDisk(Ring of, String id, Path copy) {
     Folders.copy(of.members.get(id).data(), copy);
 
-    oldDisks.add(new Disk(copy, id, of.history, of.lastSeenBy(id)));
+    oldDisks.add(of.diskOf(id, copy));
   }
 }
