@@ -77,6 +77,7 @@ final class DirectoryState implements DamageReporter {
   private final int exceededStart;
 
   private final IndexSeries indexSeries;
+  private final boolean isRestoredAtStart;
   private volatile boolean isEmptied;
   private volatile boolean isRestored;
   private volatile boolean hasDamagedFile;
@@ -123,7 +124,9 @@ final class DirectoryState implements DamageReporter {
     if (aside.isPresent()) outdated.finish();
     this.isEmptied = areEmptied(marks.repairs());
     this.isRestored = areRestored(marks.repairs());
-    this.lostData = new LostDataFile(root, isEmptied ? marks.repairs().reasons().firstKey() : 0);
+    this.isRestoredAtStart = isRestored;
+    this.lostData =
+        new LostDataFile(root, isEmptied || isRestored ? marks.repairs().reasons().firstKey() : 0);
     this.indexSeries = recordIndexSeries(loss);
     // The identity does not hide these two causes, so a start that ends here finds them again.
     if (past == Database.Past.SUSPECT) apply(Loss.EARLIER_DAMAGE);
@@ -340,7 +343,8 @@ final class DirectoryState implements DamageReporter {
    * @return whether the directory is such a copy; then the node restarts
    */
   synchronized boolean repairIfCopied(long knownStart, long knownMark) {
-    lostData.onKnownStart(knownStart);
+    // A ring that is restored as a whole knows the start 1 of each member.
+    if (!isRestoredAtStart || knownStart > 1) lostData.onKnownStart(knownStart);
     // The previous start has already requested the repair for the start that this one exceeds. Its
     // own count can equal that of the other start.
     if (exceededStart > 0 && knownStart >= previousStart && knownStart <= exceededStart)

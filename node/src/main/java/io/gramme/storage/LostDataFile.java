@@ -25,7 +25,8 @@ public final class LostDataFile {
   private boolean isRecorded;
 
   /**
-   * @param emptyStart the start at which the directory was empty; 0 if it is repaired since
+   * @param emptyStart the start at which the directory was empty or restored; 0 if it is repaired
+   *     since
    */
   LostDataFile(Path root, int emptyStart) {
     this.file = new DurableFile(root.resolve(NAME));

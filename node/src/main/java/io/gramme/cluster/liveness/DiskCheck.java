@@ -32,7 +32,7 @@ public final class DiskCheck {
   private final Map<NodeId, ProbeAnswer> lastAnswers = new HashMap<>();
   private long highestAgreed;
   private boolean hasUsedPeers;
-  private boolean isWaiting;
+  private long awaitedMark;
   private long keptBeside;
   private boolean hasPassed;
   private boolean isEnding;
@@ -43,8 +43,9 @@ public final class DiskCheck {
     this.disk = disk;
   }
 
+  /** A waiting node passes the agreed mark on, so that an equally old disk does not rely on it. */
   ReapMark mark() {
-    return disk.mark();
+    return disk.mark().merge(new ReapMark(0, awaitedMark));
   }
 
   boolean isEmptied() {
@@ -91,9 +92,9 @@ public final class DiskCheck {
     if (hasPassed) disk.forgetWrites();
     else disk.rememberWrites();
     if (isJudged && !mayKeepData(age(comparison, ring), comparison)) return false;
-    hasUsedPeers |= !members.isEmpty();
     // The disk stores a higher mark only later.
     highestAgreed = Math.max(highestAgreed, comparison.agreed());
+    hasUsedPeers |= members.stream().anyMatch(it -> !isOutdated(it, ring));
     boolean isAlone = ring.members() == 1;
     if (isAlone || mayFollow(members, ring)) follow(comparison);
     if (isAlone || !members.isEmpty() || ++rounds >= ROUNDS_WITHOUT_ANSWER) disk.serve();
@@ -108,7 +109,7 @@ public final class DiskCheck {
   private boolean mayFollow(List<ProbeAnswer> members, PeerEndpoints ring) {
     if (disk.mark().stored() > 0) return !members.isEmpty();
     for (ProbeAnswer member : members) {
-      if (member.ringEpoch() < ring.epoch()) continue;
+      if (member.ringEpoch() < ring.epoch() || isOutdated(member, ring)) continue;
       if (member.mark().stored() > 0) return true;
       withoutMark.add(member.id());
     }
@@ -148,7 +149,7 @@ public final class DiskCheck {
         if (disk.hasAcknowledgedWrites())
           yield keep(comparison, "it has acknowledged writes that its peers may lack");
         if (age == DiskComparison.Age.OUTDATED) setAside(comparison);
-        else awaitMembers();
+        else awaitMembers(comparison);
         yield false;
       }
     };
@@ -183,14 +184,14 @@ public final class DiskCheck {
             + comparison.agreed());
   }
 
-  private void awaitMembers() {
+  private void awaitMembers(DiskComparison comparison) {
     disk.hold();
-    if (!isWaiting)
+    if (awaitedMark == 0)
       LOG.warn(
           "The data of node {} is older than deletes that its ring has reaped. The node serves"
               + " nothing until further members show whether the ring needs its data. Start them,"
               + " or start this node with an empty data directory",
           self);
-    isWaiting = true;
+    awaitedMark = comparison.agreed();
   }
 }

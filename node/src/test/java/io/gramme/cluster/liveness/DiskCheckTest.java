@@ -146,6 +146,18 @@ class DiskCheckTest {
   }
 
   @Test
+  void waitsWhenTheFirstMemberIsAnEquallyOldOneThatWaits() {
+    DiskCheck bob = new DiskCheck(BOB, new MemoryDisk(OLD));
+    bob.mayUsePeers(List.of(current(DAN)), FOUR);
+    var answers = List.of(answer(BOB, bob.mark(), false));
+    MemoryDisk empty = new MemoryDisk(ReapMark.NEW);
+
+    assertThat(check(new MemoryDisk(OLD)).mayUsePeers(answers, FOUR)).isFalse();
+    check(empty).mayUsePeers(answers, FOUR);
+    assertThat(empty.mark()).isEqualTo(ReapMark.NEW);
+  }
+
+  @Test
   void setsDataAsideOnlyWithThePresentRing() {
     MemoryDisk disk = new MemoryDisk(OLD);
     DiskCheck check = check(disk);

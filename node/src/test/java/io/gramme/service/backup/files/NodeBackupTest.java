@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gramme.cluster.buckets.FilledReplicas;
+import io.gramme.cluster.liveness.NodeAddress;
 import io.gramme.core.causality.Dot;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.LocalRecord;
@@ -265,6 +266,17 @@ class NodeBackupTest {
     assertThat(restored.reapMark().stored()).isEqualTo(7);
     assertThat(restored.isRestored()).isTrue();
     assertThat(restored.isCurrentByTime(nowMillis)).isFalse();
+  }
+
+  @Test
+  void restoredDirectoryHasLostDataUnlessItsWholeRingIsRestored() {
+    Running node = running("node", EngineChoice.AUTO);
+    DataDirectory restored = restoredFrom(node.backup(ALL), "restored", EngineChoice.AUTO);
+
+    restored.repairIfCopied(new NodeAddress(7, "disk", "ann:8098").inherited().startCount(), 0);
+    assertThat(restored.lostDataMillis()).isZero();
+    restored.repairIfCopied(restored.previousStart(), 0);
+    assertThat(restored.lostDataMillis()).isPositive();
   }
 
   @Test
