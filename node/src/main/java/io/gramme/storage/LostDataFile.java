@@ -22,6 +22,7 @@ public final class LostDataFile {
   private final DurableFile refilled;
   private final FileTime start = FileTime.fromMillis(System.currentTimeMillis());
   private final int emptyStart;
+  private final boolean isKnown;
   private boolean isRecorded;
 
   /**
@@ -32,6 +33,8 @@ public final class LostDataFile {
     this.file = new DurableFile(root.resolve(NAME));
     this.refilled = new DurableFile(root.resolve("refilled"));
     this.emptyStart = emptyStart;
+    // A restart before the end of the repair is no further loss.
+    this.isKnown = emptyStart > 0 && file.exists();
   }
 
   /**
@@ -40,7 +43,7 @@ public final class LostDataFile {
    * @param knownStart another start that a peer has seen; 0 if there is none
    */
   void onKnownStart(long knownStart) {
-    if (knownStart > 0 && knownStart < emptyStart) record();
+    if (!isKnown && knownStart > 0 && knownStart < emptyStart) record();
   }
 
   /** Peers repeat what they know, so only the first call of a start counts. */

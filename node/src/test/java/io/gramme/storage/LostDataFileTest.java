@@ -37,6 +37,15 @@ class LostDataFileTest {
   }
 
   @Test
+  void keepsTheTimeOfALossWhenTheNodeRestartsDuringItsRepair() throws IOException {
+    new LostDataFile(root, 100).onKnownStart(99);
+    Files.setLastModifiedTime(root.resolve(LostDataFile.NAME), FileTime.fromMillis(1_000));
+    var restarted = new LostDataFile(root, 100);
+    restarted.onKnownStart(99);
+    assertThat(restarted.millis()).isEqualTo(1_000);
+  }
+
+  @Test
   void keepsLossUntilAnOperatorDeletesTheFile() throws IOException {
     var file = new LostDataFile(root, 100);
     file.onKnownStart(99);
