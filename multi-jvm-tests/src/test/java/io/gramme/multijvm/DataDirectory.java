@@ -34,6 +34,11 @@ record DataDirectory(Path root) {
     return field("incarnation");
   }
 
+  /** The boot id of the machine at the last start. */
+  String boot() {
+    return field("boot");
+  }
+
   /** Whether the node closed its store cleanly. */
   boolean isClean() {
     return field("clean").equals("true");

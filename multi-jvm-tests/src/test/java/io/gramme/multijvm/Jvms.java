@@ -49,6 +49,7 @@ final class Jvms
   private int processors = 1;
   private boolean isShared;
   private boolean hasRedisPort;
+  private boolean isOnMachines;
   private int clusterCount;
   private boolean hasRing;
 
@@ -60,6 +61,11 @@ final class Jvms
    */
   static Jvms three(String name, String... settings) {
     return new Jvms(name, 3, 3, List.of(settings));
+  }
+
+  /** A ring of one node for one class, with this folder for its disk and log. */
+  static Jvms one(String name) {
+    return new Jvms(name, 1, 1, List.of());
   }
 
   /**
@@ -121,6 +127,12 @@ final class Jvms
   /** This cluster with an open Redis port on each node. */
   Jvms withRedisPort() {
     hasRedisPort = true;
+    return this;
+  }
+
+  /** This cluster on machines whose disks can fail, and that can lose power. */
+  Jvms onMachines() {
+    isOnMachines = true;
     return this;
   }
 
@@ -304,6 +316,7 @@ final class Jvms
     for (int i = 1; i <= maxNodes; i++) nodes.add(node(i, folder.resolve("n" + i), ports));
     NodeClasses classes = version.get();
     nodes.forEach(node -> node.install(classes));
+    if (isOnMachines) nodes.forEach(NodeProcess::preload);
     members.addAll(nodes.subList(0, initialNodes));
     if (clusterCount == 1)
       Runtime.getRuntime().addShutdownHook(new Thread(this::endAll, "end-of-tests"));

@@ -48,6 +48,7 @@ final class Mirror {
   /** Reads one page, or begins again. Returns false if a later attempt is needed. */
   boolean read() {
     List<NodeProcess> serving = ring.all().stream().filter(NodeProcess::isServing).toList();
+    if (serving.isEmpty()) return false;
     StoreClient node = serving.get(turn++ % serving.size()).client();
     try {
       if (cursor.isEmpty()) begin(node);

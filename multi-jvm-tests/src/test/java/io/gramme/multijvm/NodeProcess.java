@@ -3,6 +3,7 @@ package io.gramme.multijvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.config.PbSettings;
+import io.gramme.soak.Machine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ final class NodeProcess {
   private final Path configuration;
   private final Path folder;
   private final int pbPort;
-  private final List<String> launcher;
+  private List<String> launcher;
   private final List<String> options;
   private volatile StoreClient client;
   private NodeClasses classes = NodeClasses.ofThisBuild();
@@ -100,6 +101,18 @@ final class NodeProcess {
   /** The data directory. */
   DataDirectory disk() {
     return new DataDirectory(folder.resolve("data"));
+  }
+
+  /** Its machine, whose faults need {@link #preload}. */
+  Machine machine() {
+    return new Machine(folder);
+  }
+
+  /** Boots the {@link #machine}, and gives its library to all later starts. */
+  void preload() {
+    Path library = Machine.compileLibrary(Path.of(".."), folder);
+    launcher = List.of("env", "LD_PRELOAD=" + library);
+    machine().boot();
   }
 
   /** The current process. */

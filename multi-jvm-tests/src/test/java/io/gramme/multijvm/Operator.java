@@ -100,6 +100,13 @@ record Operator(NodeProcess node) {
     return output.toString();
   }
 
+  /** Whether a command at this node exits with 0. */
+  boolean succeeds(String... arguments) {
+    PrintWriter ignored = new PrintWriter(new StringWriter());
+    var command = new Gramme(CLIENT, node.client().address()).commandLine();
+    return command.setOut(ignored).setErr(ignored).execute(arguments) == 0;
+  }
+
   /** The current ring. */
   Map<String, Object> ring() {
     return node.client().object("/admin/ring");

@@ -39,7 +39,7 @@ class SoakTest {
     assertThat(exitCode).as(summary).isZero();
     assertThat(summary)
         .contains("short pause", "long pause", "kill", "partition", "lost disk", "leave", "join")
-        .contains("replacement")
+        .contains("replacement", "power loss", "failed sync")
         .endsWith("verdict       passed\n");
   }
 

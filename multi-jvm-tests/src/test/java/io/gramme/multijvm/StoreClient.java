@@ -113,10 +113,15 @@ record StoreClient(String host, int port, Optional<User> user) {
 
   /** Changes properties of a bucket of the type {@code default}. */
   NodeResponse putProperties(String bucket, String json) {
+    return putJson("/buckets/" + bucket + "/props", "{\"props\":" + json + "}");
+  }
+
+  /** Sends a PUT request with a JSON document. */
+  NodeResponse putJson(String path, String json) {
     return send(
-        request("/buckets/" + bucket + "/props")
+        request(path)
             .header("Content-Type", "application/json")
-            .PUT(BodyPublishers.ofString("{\"props\":" + json + "}")));
+            .PUT(BodyPublishers.ofString(json)));
   }
 
   /** The properties of a bucket of the type {@code default}. */

@@ -18,8 +18,9 @@ import java.util.stream.Stream;
  * @param script the path of that script
  * @param state the directory of the cluster
  * @param log the file for the output of the script
+ * @param library the library of each {@link Machine}
  */
-record DevCluster(Path script, Path state, Path log) {
+record DevCluster(Path script, Path state, Path log, Path library) {
 
   /** The script has short timeouts for a busy machine. */
   private static final int ATTEMPTS = 3;
@@ -57,6 +58,17 @@ record DevCluster(Path script, Path state, Path log) {
     if (!succeeds(start(words))) throw new RunFailedException("a pause failed; see " + log);
   }
 
+  /** Kills nodes at the same moment, and waits until they have ended. */
+  void killAtOnce(List<Integer> nodes) throws InterruptedException {
+    for (long pid : nodes.stream().map(this::pid).toList())
+      ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly);
+    for (int node : nodes) run("kill", node);
+  }
+
+  Machine machine(int node) {
+    return new Machine(state.resolve(Nodes.id(node)));
+  }
+
   /** Deletes the data directory of a node that does not run, if it has one. */
   void deleteDisk(int node) {
     Path data = state.resolve(Nodes.id(node)).resolve("data");
@@ -66,6 +78,8 @@ record DevCluster(Path script, Path state, Path log) {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+    // The new logs have the names of the old ones.
+    machine(node).boot();
   }
 
   /** The Redis port of a node, after {@code start --redis} has stored the first one. */
@@ -97,6 +111,7 @@ record DevCluster(Path script, Path state, Path log) {
             .redirectErrorStream(true)
             .redirectOutput(Redirect.appendTo(log.toFile()));
     builder.environment().put("GRAMME_DEV_STATE", state.toString());
+    builder.environment().put("LD_PRELOAD", library.toString());
     try {
       return builder.start();
     } catch (IOException e) {

@@ -1,11 +1,13 @@
 package io.gramme.soak;
 
+import static io.gramme.soak.history.FaultKind.FAILED_SYNC;
 import static io.gramme.soak.history.FaultKind.JOIN;
 import static io.gramme.soak.history.FaultKind.KILL;
 import static io.gramme.soak.history.FaultKind.LEAVE;
 import static io.gramme.soak.history.FaultKind.LONG_PAUSE;
 import static io.gramme.soak.history.FaultKind.LOST_DISK;
 import static io.gramme.soak.history.FaultKind.PARTITION;
+import static io.gramme.soak.history.FaultKind.POWER_LOSS;
 import static io.gramme.soak.history.FaultKind.REPLACEMENT;
 import static io.gramme.soak.history.FaultKind.SHORT_PAUSE;
 
@@ -24,8 +26,8 @@ import java.util.stream.IntStream;
 /**
  * The faults of a seed, in rounds. A round begins on a healed ring with one lost disk, leave,
  * replacement or join. Every acknowledged write with two replicas therefore survives, and all
- * replicas vote before the next disk is lost. Pauses, a kill and a partition follow while the ring
- * repairs or moves its partitions.
+ * replicas vote before the next disk is lost. Pauses, a failed sync, a partition, and a kill or a
+ * loss of power follow while the ring repairs or moves its partitions.
  */
 final class FaultPlan {
 
@@ -33,7 +35,15 @@ final class FaultPlan {
   static final int ROUNDS_OF_ALL_KINDS = 4;
 
   private static final List<FaultKind> IN_EACH_ROUND =
-      List.of(SHORT_PAUSE, SHORT_PAUSE, SHORT_PAUSE, SHORT_PAUSE, LONG_PAUSE, KILL, PARTITION);
+      List.of(SHORT_PAUSE, SHORT_PAUSE, SHORT_PAUSE, LONG_PAUSE, FAILED_SYNC, PARTITION);
+
+  /** The crashes of a round. Restarts take most of its time, so the rounds share these. */
+  private enum Crashes {
+    KILL_ALONE,
+    KILL_AND_POWER_OF_ONE,
+    POWER_OF_SEVERAL,
+    POWER_OF_ALL
+  }
 
   /**
    * One fault.
@@ -55,6 +65,7 @@ final class FaultPlan {
   private final Random random;
   private final SortedSet<Integer> members = new TreeSet<>(allNodes());
   private final Deque<FaultKind> openings = new ArrayDeque<>();
+  private final Deque<Crashes> crashes = new ArrayDeque<>();
 
   FaultPlan(long seed) {
     // Random alone begins with similar numbers for similar seeds.
@@ -76,7 +87,9 @@ final class FaultPlan {
     }
     running.addAll(members);
     List<Step> steps = new ArrayList<>(List.of(opening));
-    for (FaultKind kind : shuffled(IN_EACH_ROUND)) steps.add(step(kind));
+    List<Step> others = new ArrayList<>(nextCrashes());
+    for (FaultKind kind : IN_EACH_ROUND) others.add(step(kind));
+    steps.addAll(shuffled(others));
     return new Round(List.copyOf(steps), List.copyOf(running), List.copyOf(members));
   }
 
@@ -92,6 +105,21 @@ final class FaultPlan {
     return openings.remove();
   }
 
+  private List<Step> nextCrashes() {
+    if (crashes.isEmpty()) crashes.addAll(shuffled(List.of(Crashes.values())));
+    return switch (crashes.remove()) {
+      case KILL_ALONE -> List.of(step(KILL));
+      case KILL_AND_POWER_OF_ONE -> List.of(step(KILL), powerLoss(1));
+      case POWER_OF_SEVERAL -> List.of(powerLoss(random.nextInt(2, members.size())));
+      case POWER_OF_ALL -> List.of(powerLoss(members.size()));
+    };
+  }
+
+  /** Its length is the time for which the disks stall before it. */
+  private Step powerLoss(int nodes) {
+    return new Step(POWER_LOSS, some(nodes), random.nextInt(1_000, 2_500), random.nextInt(1_000));
+  }
+
   private Step step(FaultKind kind) {
     int delayMillis = random.nextInt(1_000, 2_500);
     return switch (kind) {
@@ -99,7 +127,8 @@ final class FaultPlan {
       case LONG_PAUSE -> new Step(kind, oneOrTwo(), delayMillis, random.nextInt(2_000, 12_000));
       case PARTITION -> new Step(kind, oneOrTwo(), delayMillis, random.nextInt(1_000, 12_000));
       case KILL, LOST_DISK -> new Step(kind, some(1), delayMillis, random.nextInt(3_000));
-      case LEAVE -> new Step(kind, some(1), delayMillis, 0);
+      case POWER_LOSS, GARBLED_LOG -> throw new IllegalArgumentException(kind + " needs a count");
+      case LEAVE, FAILED_SYNC -> new Step(kind, some(1), delayMillis, 0);
       case REPLACEMENT ->
           new Step(kind, List.of(some(1).get(0), outsiders().get(0)), delayMillis, 0);
       case JOIN -> new Step(kind, outsiders(), delayMillis, 0);

@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.soak.FaultPlan.Round;
 import io.gramme.soak.FaultPlan.Step;
 import io.gramme.soak.history.FaultKind;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
@@ -26,7 +28,19 @@ class FaultPlanProperties {
     assertThat(rounds(seed, FaultPlan.ROUNDS_OF_ALL_KINDS))
         .flatMap(Round::steps)
         .map(Step::kind)
-        .contains(FaultKind.values());
+        .containsAll(EnumSet.complementOf(EnumSet.of(FaultKind.GARBLED_LOG)));
+  }
+
+  @Property(tries = 50)
+  void firstRoundsTakeThePowerOfOneOfSeveralAndOfAll(@ForAll long seed) {
+    List<String> extents = new ArrayList<>();
+    for (Round round : rounds(seed, FaultPlan.ROUNDS_OF_ALL_KINDS))
+      for (Step step : round.steps()) {
+        if (step.kind() != FaultKind.POWER_LOSS) continue;
+        if (step.nodes().equals(round.members())) extents.add("all");
+        else extents.add(step.nodes().size() == 1 ? "one" : "several");
+      }
+    assertThat(extents).containsExactlyInAnyOrder("one", "several", "all");
   }
 
   @Property(tries = 50)

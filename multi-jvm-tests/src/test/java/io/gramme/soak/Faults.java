@@ -6,7 +6,12 @@ import io.gramme.soak.FaultPlan.Step;
 import io.gramme.soak.history.Entry;
 import io.gramme.soak.history.FaultKind;
 import io.gramme.soak.history.HistoryFile;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Performs the steps of a plan, and appends them to the history. */
@@ -20,13 +25,15 @@ record Faults(DevCluster cluster, Nodes nodes, HistoryFile history) {
   void perform(Step step, List<Integer> members) throws InterruptedException {
     Thread.sleep(step.delayMillis());
     int node = step.nodes().get(0);
-    int seed =
-        members.stream().filter(member -> !step.nodes().contains(member)).findFirst().orElseThrow();
+    int seed = members.stream().filter(it -> !step.nodes().contains(it)).findFirst().orElse(node);
     RingAdmin admin = new RingAdmin(nodes, seed);
     long beginMicros = history.nowMicros();
     switch (step.kind()) {
       case SHORT_PAUSE, LONG_PAUSE -> cluster.pause(step.nodes(), step.lengthMillis());
       case KILL -> kill(node, step.lengthMillis());
+      case POWER_LOSS -> losePower(step);
+      case GARBLED_LOG -> throw new IllegalArgumentException("only a loss of power garbles a log");
+      case FAILED_SYNC -> failSync(node);
       case PARTITION -> partition(step);
       case LEAVE -> admin.leave(node);
       case JOIN -> join(node, admin);
@@ -49,6 +56,38 @@ record Faults(DevCluster cluster, Nodes nodes, HistoryFile history) {
     cluster.run("kill", node);
     Thread.sleep(downMillis);
     awaitReady(node, cluster.begin("restart", node));
+  }
+
+  /** The stall leaves more writes without a sync than a fast disk does. */
+  private void losePower(Step step) throws InterruptedException {
+    long beginMicros = history.nowMicros();
+    for (int node : step.nodes()) cluster.machine(node).stall();
+    Thread.sleep(step.lengthMillis());
+    cluster.killAtOnce(step.nodes());
+    SplittableRandom random = new SplittableRandom(step.delayMillis());
+    List<Integer> garbled = new ArrayList<>();
+    Map<Integer, Process> starts = new TreeMap<>();
+    for (int node : step.nodes()) {
+      Machine.End end = Machine.End.values()[random.nextInt(Machine.End.values().length)];
+      boolean hasLost = cluster.machine(node).losePower(end, random);
+      if (hasLost && end == Machine.End.GARBLED) garbled.add(node);
+      starts.put(node, cluster.begin("restart", node));
+    }
+    for (int node : garbled)
+      history.append(
+          new Entry.Fault(FaultKind.GARBLED_LOG, List.of(node), history.since(beginMicros)));
+    for (int node : step.nodes()) awaitReady(node, starts.get(node));
+  }
+
+  private void failSync(int node) throws InterruptedException {
+    Machine machine = cluster.machine(node);
+    machine.failNextSync("db");
+    Deadline.await(
+        "no sync failed",
+        () ->
+            machine.hasFailedSync("db")
+                ? Optional.empty()
+                : Optional.of(Nodes.id(node) + " syncs nothing"));
   }
 
   private void partition(Step step) throws InterruptedException {

@@ -19,8 +19,8 @@ import picocli.CommandLine.Spec;
     name = "scripts/soak",
     sortOptions = false,
     description = {
-      "Runs five nodes of the last build under seeded faults: pauses, kills, partitions, lost"
-          + " disks, leaves, replacements and joins. Records each request, and judges the"
+      "Runs five nodes of the last build under seeded faults: pauses, kills, losses of power,"
+          + " failed syncs, partitions, lost disks, leaves, replacements and joins. Records each request, and judges the"
           + " history.",
       ""
     },
@@ -100,8 +100,10 @@ public final class Soak implements Callable<Integer> {
     requireWithin("--rate", rate, MAX_RATE);
     Path file = Files.createDirectories(directory).resolve("history.jsonl");
     print("history       " + file);
+    Path library = Machine.compileLibrary(script.getParent().getParent(), directory);
     DevCluster cluster =
-        new DevCluster(script, directory.resolve("cluster"), directory.resolve("dev-cluster.log"));
+        new DevCluster(
+            script, directory.resolve("cluster"), directory.resolve("dev-cluster.log"), library);
     try (HistoryFile history = new HistoryFile(file)) {
       SoakRun.Options options = new SoakRun.Options(seed, minutes, rate);
       new SoakRun(options, cluster, new Nodes(firstPort), history, this::print).run();

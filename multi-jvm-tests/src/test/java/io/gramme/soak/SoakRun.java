@@ -50,6 +50,7 @@ record SoakRun(
     history.append(new Entry.Start(options.seed(), Instant.now().toString()));
     String problem = "";
     try (FeedConsumers consumers = new FeedConsumers(nodes, history)) {
+      for (int node : FaultPlan.allNodes()) cluster.machine(node).boot();
       cluster.run("start", "--redis", Nodes.COUNT);
       new Buckets(nodes).create(FaultPlan.allNodes());
       new Healing(nodes, FaultPlan.allNodes()).await();

@@ -101,9 +101,9 @@ record FeedHistory(
 
   private boolean losesLog(Fault fault, Span page) {
     return switch (fault.kind()) {
-      case LOST_DISK, LEAVE -> true;
+      case LOST_DISK, LEAVE, GARBLED_LOG, FAILED_SYNC -> true;
       case JOIN, REPLACEMENT -> hasOldCursor(page);
-      case SHORT_PAUSE, LONG_PAUSE, KILL, PARTITION -> false;
+      case SHORT_PAUSE, LONG_PAUSE, KILL, POWER_LOSS, PARTITION -> false;
     };
   }
 
