@@ -113,7 +113,10 @@ class MovingRingTest {
     Ring ring = Ring.of(moving(BEFORE, two, Set.of()));
     assertThat(ring.gaining(0)).containsExactly(ANN);
     assertThat(ring.range(0, ANN)).contains(new ReplicaCountRange(3, Integer.MAX_VALUE));
-    assertThat(Ring.of(moving(BEFORE, two, Set.of(CAT))).isSettled()).isTrue();
+    List<Integer> from = List.of(0, 0, 0, 0);
+    assertThat(PreviousLayouts.leading(two, List.of(BEFORE), from, 3, Set.of()).moves(0)).isTrue();
+    assertThat(PreviousLayouts.leading(two, List.of(BEFORE), from, 3, Set.of(CAT)).moves(0))
+        .isFalse();
   }
 
   @Test

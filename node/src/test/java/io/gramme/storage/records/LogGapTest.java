@@ -131,7 +131,7 @@ class LogGapTest {
     assertKeepsTreesAndIndexes(crashed);
   }
 
-  /** RocksDB keeps the logs of earlier starts. */
+  /** No start keeps an earlier log, because a sync of it may have failed. */
   @Test
   void keepsTreesAndIndexesAfterSeveralKills() throws IOException {
     Path crashed = scratch.at("data");
@@ -142,7 +142,7 @@ class LogGapTest {
         crashed = scratch.copyOf(crashed, "crashed-" + start);
       }
     }
-    assertThat(new DurableFolder(crashed.resolve("db")).files(FolderInspection.LOGS)).hasSize(3);
+    assertThat(new DurableFolder(crashed.resolve("db")).files(FolderInspection.LOGS)).hasSize(1);
     assertKeepsTreesAndIndexes(crashed);
   }
 
