@@ -59,7 +59,7 @@ class CheckedDeleteTest {
             new Class<?>[] {KeyValue.class},
             (store, method, arguments) -> {
               Object result = method.invoke(node.keyValue(), arguments);
-              if (method.getName().equals("get")) {
+              if (method.getName().equals("getState")) {
                 ((CompletionStage<?>) result).toCompletableFuture().join();
                 node.put(PATH, "later");
               }

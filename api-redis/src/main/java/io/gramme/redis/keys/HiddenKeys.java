@@ -2,7 +2,6 @@ package io.gramme.redis.keys;
 
 import io.gramme.core.model.Blob;
 import io.gramme.redis.resp.Reply;
-import io.gramme.replica.vnode.protocol.RangeProtocol.RangeEntry;
 import io.gramme.service.bulk.BulkRecords;
 import io.gramme.service.bulk.Range;
 import java.util.ArrayDeque;
@@ -71,7 +70,7 @@ final class HiddenKeys {
       Optional<Range> range = each.getValue().join();
       if (range.isEmpty() || database.isAbandoned().getAsBoolean())
         return CompletableFuture.completedStage(Optional.of(UNCONFIRMED));
-      for (RangeEntry entry : range.get().entries()) names.add(entry.name());
+      names.addAll(range.get().names());
       addPartitions(range.get().partitions());
       if (!range.get().isEnd())
         starts.add(

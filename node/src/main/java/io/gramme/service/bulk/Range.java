@@ -53,6 +53,10 @@ public record Range(int partitions, List<RangeEntry> entries, Blob last) {
     return new Range(partitions, entries, last.orElse(Blob.EMPTY));
   }
 
+  public List<Blob> names() {
+    return entries.stream().map(RangeEntry::name).toList();
+  }
+
   static Optional<Blob> lastOf(List<RangeRead> responses) {
     return responses.stream()
         .filter(it -> !it.isEnd())
