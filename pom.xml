@@ -45,6 +45,7 @@
     <leveldb-java.version>0.12</leveldb-java.version>
     <rocksdbjni.version>11.8.1</rocksdbjni.version>
     <httpcore.version>5.5.1</httpcore.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <guava.version>33.8.0-jre</guava.version>
     <icu4j.version>78.3</icu4j.version>
     <re2j.version>1.8</re2j.version>
@@ -152,6 +153,11 @@
         <groupId>org.apache.httpcomponents.core5</groupId>
         <artifactId>httpcore5</artifactId>
         <version>${httpcore.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.guava</groupId>

@@ -1,8 +1,8 @@
 package io.gramme.cli;
 
 import io.gramme.cli.security.CertificateAuthority;
-import io.gramme.cli.security.CertificateSubject;
 import io.gramme.cli.terminal.PemFile;
+import io.gramme.cluster.tls.CertificateSubject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;

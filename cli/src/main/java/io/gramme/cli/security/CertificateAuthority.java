@@ -2,6 +2,7 @@ package io.gramme.cli.security;
 
 import io.gramme.cli.terminal.PemFile;
 import io.gramme.cli.terminal.Program;
+import io.gramme.cluster.tls.CertificateSubject;
 import io.gramme.storage.files.OwnerOnly;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -10,6 +10,7 @@ import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.terminal.PemFile;
 import io.gramme.cli.terminal.Program;
 import io.gramme.cluster.tls.CertificateKind;
+import io.gramme.cluster.tls.CertificateSubject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
 
 /**
  * What a certificate identifies. Its name there is a URI, for example {@code gramme:node:n1} or
@@ -42,6 +45,13 @@ public enum CertificateKind {
   /** The extended key usages that a certificate of this kind needs. */
   public List<String> usages() {
     return usages;
+  }
+
+  ExtendedKeyUsage extendedUsage() {
+    return new ExtendedKeyUsage(
+        usages.stream()
+            .map(usage -> KeyPurposeId.getInstance(new ASN1ObjectIdentifier(USAGE_IDS.get(usage))))
+            .toArray(KeyPurposeId[]::new));
   }
 
   /** The URI of a node or user. */

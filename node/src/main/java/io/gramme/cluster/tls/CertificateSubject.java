@@ -1,13 +1,14 @@
-package io.gramme.cli.security;
+package io.gramme.cluster.tls;
 
 import io.gramme.cluster.access.User;
-import io.gramme.cluster.tls.CertificateKind;
 import io.gramme.core.model.Host;
 import io.gramme.core.model.NodeId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
 
 /**
  * The node or user that a certificate identifies.
@@ -18,6 +19,10 @@ import java.util.Set;
  */
 public record CertificateSubject(CertificateKind kind, String name, List<Host> hosts) {
 
+  /** The holder of a ring key. No user can have this name. */
+  public static final CertificateSubject OPERATOR =
+      new CertificateSubject(CertificateKind.USER, User.OPERATOR.name(), List.of());
+
   /** The command line on the host of a node reaches it under these names. */
   private static final List<String> LOCAL_HOSTS = List.of("localhost", "127.0.0.1", "::1");
 
@@ -25,11 +30,6 @@ public record CertificateSubject(CertificateKind kind, String name, List<Host> h
       "(\\*\\.)?[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*";
 
   public CertificateSubject {
-    if (kind == CertificateKind.USER && !User.isName(name))
-      throw new IllegalArgumentException(
-          "a user has a name of 1 to 64 letters, digits, '-', '_' and '.', and not a reserved one"
-              + " as any or operator, not "
-              + name);
     hosts = List.copyOf(hosts);
   }
 
@@ -46,12 +46,24 @@ public record CertificateSubject(CertificateKind kind, String name, List<Host> h
   }
 
   public static CertificateSubject user(String name) {
+    if (!User.isName(name))
+      throw new IllegalArgumentException(
+          "a user has a name of 1 to 64 letters, digits, '-', '_' and '.', and not a reserved one"
+              + " as any or operator, not "
+              + name);
     return new CertificateSubject(CertificateKind.USER, name, List.of());
+  }
+
+  /** Whether a certificate can contain a host name or an IP address. */
+  public static boolean canName(String text) {
+    if (!Host.isValid(text)) return false;
+    Host host = new Host(text);
+    return !host.hasZone() && !host.isWildcard() && (isAddress(host) || text.matches(DNS_NAME));
   }
 
   private static Host host(String text) {
     Host host = new Host(text);
-    if (host.hasZone() || host.isWildcard() || !isAddress(host) && !text.matches(DNS_NAME))
+    if (!canName(text))
       throw new IllegalArgumentException(
           "--address is a host name of letters, digits, '-' and '.', or an IP address, not "
               + text);
@@ -62,8 +74,18 @@ public record CertificateSubject(CertificateKind kind, String name, List<Host> h
     return host.text().indexOf(':') >= 0 || host.text().matches("[0-9.]+");
   }
 
+  GeneralNames alternativeNames() {
+    List<GeneralName> names = new ArrayList<>();
+    names.add(new GeneralName(GeneralName.uniformResourceIdentifier, kind.uri(name)));
+    for (Host each : hosts)
+      names.add(
+          new GeneralName(
+              isAddress(each) ? GeneralName.iPAddress : GeneralName.dNSName, each.text()));
+    return new GeneralNames(names.toArray(GeneralName[]::new));
+  }
+
   /** Returns the X.509 extensions, as {@code keytool} writes them. */
-  List<String> extensions() {
+  public List<String> extensions() {
     List<String> names = new ArrayList<>(List.of("uri:" + kind.uri(name)));
     hosts.forEach(each -> names.add((isAddress(each) ? "ip:" : "dns:") + each));
     return List.of(
