@@ -33,10 +33,7 @@ public final class TestCertificates {
     this.authority = authority;
   }
 
-  /**
-   * The CA of this process, because each certificate costs three starts of Java. No test changes
-   * its files.
-   */
+  /** The CA of this process. No test changes its files. */
   public static TestCertificates shared() {
     return Shared.INSTANCE;
   }

@@ -3,10 +3,12 @@ package io.gramme.cli.security;
 import io.gramme.cli.terminal.PemFile;
 import io.gramme.cli.terminal.Program;
 import io.gramme.cluster.tls.CertificateSubject;
+import io.gramme.cluster.tls.Issuer;
 import io.gramme.storage.files.OwnerOnly;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyPair;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -23,8 +25,9 @@ import java.util.List;
 public record CertificateAuthority(Path folder) {
 
   private static final String TRUSTED = "ca.pem";
-  private static final List<String> EXTENSIONS =
-      List.of("bc:c=ca:true,pathlen:0", "ku:c=keyCertSign,cRLSign");
+
+  /** A certificate is also valid on hosts whose clocks are up to an hour slow. */
+  private static final Duration CLOCK_SKEW = Duration.ofHours(1);
 
   /**
    * A certificate with its key in files.
@@ -52,15 +55,13 @@ public record CertificateAuthority(Path folder) {
     List<X509Certificate> trusted = new ArrayList<>();
     if (trusted().exists()) trusted.addAll(trusted().certificates());
     OwnerOnly.createDirectory(folder);
-    try (Keytool keytool = Keytool.open()) {
-      // Two CAs with the same name would be hard to distinguish.
-      String name = "Gramme CA " + Integer.toHexString(new SecureRandom().nextInt());
-      Keytool.KeyPair pair = keytool.createKey(name, days, EXTENSIONS);
-      trusted.add(0, pair.certificate());
-      key().write(pair.key());
-      trusted().write(trusted);
-      return new Issued(folder, expiry(pair.certificate()));
-    }
+    // Two CAs with the same name would be hard to distinguish.
+    String name = "Gramme CA " + Integer.toHexString(new SecureRandom().nextInt());
+    Issuer issuer = Issuer.selfSigned(Issuer.newKeyPair(), name, validity(days));
+    trusted.add(0, issuer.certificate());
+    key().write(issuer.key());
+    trusted().write(trusted);
+    return new Issued(folder, expiry(issuer.certificate()));
   }
 
   /** Returns the folder for the certificate of a subject. */
@@ -82,7 +83,7 @@ public record CertificateAuthority(Path folder) {
       throws IOException, GeneralSecurityException {
     List<X509Certificate> trusted = trusted().certificates();
     X509Certificate own = trusted.get(0);
-    Keytool.KeyPair authority = new Keytool.KeyPair(key().privateKeyOf(trusted()), own);
+    Issuer issuer = new Issuer(key().privateKeyOf(trusted()), own);
     int daysLeft = (int) Duration.between(Instant.now(), expiry(own)).toDays();
     if (daysLeft < 1)
       throw new IllegalArgumentException(
@@ -95,16 +96,18 @@ public record CertificateAuthority(Path folder) {
               + " cert ca --replace");
     Path target = folderOf(subject);
     OwnerOnly.createDirectory(target);
-    try (Keytool keytool = Keytool.open()) {
-      Keytool.KeyPair pair = keytool.createKey(subject.name(), 1, List.of());
-      X509Certificate certificate =
-          keytool.sign(authority, Math.min(days, daysLeft), subject.extensions());
-      certificate.verify(own.getPublicKey());
-      keyOf(subject).write(pair.key());
-      new PemFile(target.resolve(subject.kind().label() + ".pem")).write(List.of(certificate));
-      new PemFile(target.resolve(TRUSTED)).write(trusted);
-      return new Issued(target, expiry(certificate));
-    }
+    KeyPair pair = Issuer.newKeyPair();
+    X509Certificate certificate =
+        issuer.sign(subject, pair.getPublic(), validity(Math.min(days, daysLeft)));
+    keyOf(subject).write(pair.getPrivate());
+    new PemFile(target.resolve(subject.kind().label() + ".pem")).write(List.of(certificate));
+    new PemFile(target.resolve(TRUSTED)).write(trusted);
+    return new Issued(target, expiry(certificate));
+  }
+
+  private static Issuer.Validity validity(int days) {
+    Instant from = Instant.now().minus(CLOCK_SKEW);
+    return new Issuer.Validity(from, from.plus(Duration.ofDays(days)));
   }
 
   private static Instant expiry(X509Certificate certificate) {

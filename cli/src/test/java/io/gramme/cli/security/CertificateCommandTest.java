@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.cli.CommandRunner;
 import io.gramme.cli.terminal.PemFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -106,6 +107,26 @@ class CertificateCommandTest {
     assertThat(user.getNotAfter())
         .as("it ends with the CA")
         .isBeforeOrEqualTo(certificates("ca.pem").get(0).getNotAfter());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rsa:2048", "ed25519"})
+  void signsWithAuthorityOfOpenssl(String algorithm) throws Exception {
+    Files.createDirectories(file(""));
+    openssl(
+        "req -x509 -nodes -subj /O=Shop/CN=Own -keyout ca.key -out ca.pem -newkey " + algorithm);
+    assertThat(create("node n1 --address h1")).as(runner.err()).isZero();
+    openssl("verify -purpose sslserver -verify_hostname h1 -CAfile ca.pem nodes/n1/node.pem");
+  }
+
+  private void openssl(String arguments) throws Exception {
+    Process process =
+        new ProcessBuilder(("openssl " + arguments).split(" "))
+            .directory(file("").toFile())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as(output).isZero();
   }
 
   @Test

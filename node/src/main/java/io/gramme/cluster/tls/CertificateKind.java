@@ -42,11 +42,6 @@ public enum CertificateKind {
     return label;
   }
 
-  /** The extended key usages that a certificate of this kind needs. */
-  public List<String> usages() {
-    return usages;
-  }
-
   ExtendedKeyUsage extendedUsage() {
     return new ExtendedKeyUsage(
         usages.stream()

@@ -83,14 +83,4 @@ public record CertificateSubject(CertificateKind kind, String name, List<Host> h
               isAddress(each) ? GeneralName.iPAddress : GeneralName.dNSName, each.text()));
     return new GeneralNames(names.toArray(GeneralName[]::new));
   }
-
-  /** Returns the X.509 extensions, as {@code keytool} writes them. */
-  public List<String> extensions() {
-    List<String> names = new ArrayList<>(List.of("uri:" + kind.uri(name)));
-    hosts.forEach(each -> names.add((isAddress(each) ? "ip:" : "dns:") + each));
-    return List.of(
-        "ku:c=digitalSignature",
-        "eku=" + String.join(",", kind.usages()),
-        "san=" + String.join(",", names));
-  }
 }

@@ -89,19 +89,10 @@ public record Issuer(PrivateKey key, X509Certificate certificate) {
               .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
               .addExtension(Extension.extendedKeyUsage, false, subject.kind().extendedUsage())
               .addExtension(Extension.subjectAlternativeName, false, subject.alternativeNames());
-      return signed(builder, new JcaContentSignerBuilder(signatureOf(key)).build(key));
+      return signed(builder, new JcaContentSignerBuilder(Pem.signatureOf(key)).build(key));
     } catch (IOException | OperatorCreationException e) {
       throw new GeneralSecurityException(e.getMessage(), e);
     }
-  }
-
-  /** The signature algorithm for a key. */
-  static String signatureOf(PrivateKey key) {
-    return switch (key.getAlgorithm()) {
-      case "EC" -> "SHA256withECDSA";
-      case "RSA" -> "SHA256withRSA";
-      default -> key.getAlgorithm();
-    };
   }
 
   private static X509v3CertificateBuilder builder(

@@ -3,35 +3,56 @@ package io.gramme.cluster.tls;
 import io.gramme.config.TextFile;
 import io.gramme.core.model.Blob;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.EdECPrivateKey;
+import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.bouncycastle.openssl.PEMKeyPair;
+import org.bouncycastle.openssl.PEMParser;
+import org.bouncycastle.util.io.pem.PemObject;
+import org.bouncycastle.util.io.pem.PemWriter;
 
 /**
- * A text with certificates or a private key, in the format PEM (RFC 7468). Its methods throw an
- * {@link IllegalArgumentException} with the file and the reason if the text is invalid.
+ * A file with certificates or a private key in the format PEM (RFC 7468), as users save it. Its
+ * methods throw an {@link IllegalArgumentException} with the file and the reason if it is invalid.
+ *
+ * <p>Certificates and keys in PKCS#8 must be read without Bouncy Castle, because each command reads
+ * them. Its jars are signed, so no class archive contains them, and the first class takes 100 ms.
  *
  * @param file the file that contains the text
  * @param text the content of the file
  */
 public record Pem(Path file, String text) {
 
-  private static final int LINE_LENGTH = 64;
   private static final String CERTIFICATE = "CERTIFICATE";
   private static final String KEY = "PRIVATE KEY";
   private static final List<String> CERTIFICATES =
       List.of(CERTIFICATE, "X509 CERTIFICATE", "PKCS7");
+  private static final List<String> KEYS = List.of(KEY, "RSA " + KEY, "EC " + KEY);
+  private static final List<String> ALGORITHMS = List.of("EC", "RSA", "EdDSA");
+  private static final String DAMAGED_KEY =
+      "has a damaged key, or none of RSA, EdDSA or a named curve";
   private static final byte[] SAMPLE = {1, 2, 3};
+
+  /** The first byte of a binary certificate. */
+  private static final int SEQUENCE = 0x30;
 
   /** The label, the body, and the end if there is one. A block in a comment does not count. */
   private static final Pattern BLOCK =
@@ -43,11 +64,11 @@ public record Pem(Path file, String text) {
   /** Decodes the content of a file. Certificates can also be binary. */
   public static Pem of(Path file, Blob content) {
     byte[] bytes = content.bytes();
-    boolean isBinary = bytes.length > 1 && bytes[0] == Der.SEQUENCE && bytes[1] < 0;
+    boolean isBinary = bytes.length > 1 && bytes[0] == SEQUENCE && bytes[1] < 0;
     return new Pem(
         file,
         isBinary
-            ? block(CERTIFICATE, bytes)
+            ? Library.text(CERTIFICATE, bytes)
             : new TextFile(file.toString(), content).textWithReplacements());
   }
 
@@ -76,16 +97,24 @@ public record Pem(Path file, String text) {
       throw invalid(
           "is encrypted with a password. Decrypt it: openssl pkey -in %s -out %s.new && mv %s.new %s"
               .formatted(file, file, file, file));
+    String label = block.group(1);
     byte[] bytes = bytesOf(block);
-    EncodedKey key =
-        switch (block.group(1)) {
-          case KEY -> new EncodedKey(Blob.wrap(bytes));
-          case "RSA " + KEY -> EncodedKey.ofPkcs1(bytes);
-          case "EC " + KEY -> EncodedKey.ofSec1(bytes);
-          default -> throw invalid("has no key in PKCS#8, PKCS#1 or SEC1, only " + block.group(1));
-        };
-    return key.decoded()
-        .orElseThrow(() -> invalid("has a damaged key, or none of RSA, EdDSA or a named curve"));
+    if (!KEYS.contains(label)) throw invalid("has no key in PKCS#8, PKCS#1 or SEC1, only " + label);
+    return (label.equals(KEY) ? Optional.of(bytes) : Library.pkcs8(label, bytes))
+        .flatMap(Pem::decoded)
+        .orElseThrow(() -> invalid(DAMAGED_KEY));
+  }
+
+  private static Optional<PrivateKey> decoded(byte[] pkcs8) {
+    for (String algorithm : ALGORITHMS) {
+      try {
+        return Optional.of(
+            KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(pkcs8)));
+      } catch (GeneralSecurityException e) {
+        // The key may have the next algorithm.
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns the private key, which must belong to the first certificate of another file. */
@@ -100,16 +129,15 @@ public record Pem(Path file, String text) {
     return key;
   }
 
+  /** The signature algorithm for a key. */
+  static String signatureOf(PrivateKey key) {
+    if (key instanceof EdECPrivateKey edwards) return edwards.getParams().getName();
+    return key.getAlgorithm().equals("EC") ? "SHA256withECDSA" : "SHA256withRSA";
+  }
+
   private static boolean isPair(PrivateKey key, X509Certificate certificate) {
-    String algorithm = key.getAlgorithm();
-    String signing =
-        switch (algorithm) {
-          case "EC" -> "SHA256withECDSA";
-          case "RSA" -> "SHA256withRSA";
-          default -> algorithm;
-        };
     try {
-      Signature signature = Signature.getInstance(signing);
+      Signature signature = Signature.getInstance(signatureOf(key));
       signature.initSign(key);
       signature.update(SAMPLE);
       byte[] signed = signature.sign();
@@ -147,19 +175,43 @@ public record Pem(Path file, String text) {
 
   /** Returns the text of a private key. */
   public static String textOf(PrivateKey key) {
-    return block(KEY, key.getEncoded());
+    return Library.text(KEY, key.getEncoded());
   }
 
   /** Returns the text of certificates. */
   public static String textOf(List<X509Certificate> certificates) throws CertificateException {
     StringBuilder text = new StringBuilder();
-    for (X509Certificate each : certificates) text.append(block(CERTIFICATE, each.getEncoded()));
+    for (X509Certificate each : certificates)
+      text.append(Library.text(CERTIFICATE, each.getEncoded()));
     return text.toString();
   }
 
-  private static String block(String type, byte[] bytes) {
-    byte[] lineEnd = {'\n'};
-    String body = Base64.getMimeEncoder(LINE_LENGTH, lineEnd).encodeToString(bytes);
-    return "-----BEGIN " + type + "-----\n" + body + "\n-----END " + type + "-----\n";
+  /** Keeps keys out of logs. */
+  @Override
+  public String toString() {
+    return file.toString();
+  }
+
+  /** The calls of Bouncy Castle, in a class that the JVM loads only when it is used. */
+  private static final class Library {
+
+    static String text(String label, byte[] bytes) {
+      StringWriter text = new StringWriter();
+      try (PemWriter writer = new PemWriter(text)) {
+        writer.writeObject(new PemObject(label, bytes));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      return text.toString();
+    }
+
+    /** Converts a key in PKCS#1 or SEC1; empty if it is damaged. */
+    static Optional<byte[]> pkcs8(String label, byte[] key) {
+      try (PEMParser parser = new PEMParser(new StringReader(text(label, key)))) {
+        return Optional.of(((PEMKeyPair) parser.readObject()).getPrivateKeyInfo().getEncoded());
+      } catch (IOException e) {
+        return Optional.empty();
+      }
+    }
   }
 }

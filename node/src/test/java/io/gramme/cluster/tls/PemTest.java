@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gramme.config.SavedForm;
 import io.gramme.core.model.Blob;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -85,6 +87,18 @@ class PemTest {
     X509Certificate expected = pem(authority).certificates().get(0);
     assertThat(Pem.of(FILE, Blob.wrap(expected.getEncoded())).certificates())
         .containsExactly(expected);
+  }
+
+  @Test
+  void readsWhatCommandsNeedWithoutBouncyCastle() throws Exception {
+    URL[] classes = {Pem.class.getProtectionDomain().getCodeSource().getLocation()};
+    try (URLClassLoader alone = new URLClassLoader(classes, ClassLoader.getPlatformClassLoader())) {
+      Class<?> type = alone.loadClass(Pem.class.getName());
+      Object both =
+          type.getConstructor(Path.class, String.class).newInstance(FILE, certificate + key);
+      assertThat(type.getMethod("privateKeyOf", type).invoke(both, both))
+          .isEqualTo(pem(key).privateKey());
+    }
   }
 
   @Test
