@@ -28,13 +28,13 @@ export_cluster_user() {
 as_operator() {
   local run=$1
   shift
-  env -u GRAMME_NODE -u GRAMME_CA -u GRAMME_USER -u GRAMME_SECRET_FILE "GRAMME_RUN=$run" "$ROOT/scripts/gramme" "$@"
+  env -u GRAMME_NODE -u GRAMME_CA -u GRAMME_USER -u GRAMME_SECRET_FILE -u GRAMME_RING_KEY_FILE "GRAMME_RUN=$run" "$ROOT/scripts/gramme" "$@"
 }
 
 # Sets access to the options of load generators for a cluster that was started with --secure, or to none.
 find_access() {
   access=()
-  ! is_secure || access=(--ca "$STATE/certificates/ca.pem" --user dev --secret-file "$STATE/secret")
+  ! is_secure || access=(--ca "$STATE/ca.pem" --user dev --secret-file "$STATE/secret")
 }
 
 # Exits if the cluster accepts only https, which some measurements do not use.

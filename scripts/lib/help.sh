@@ -47,7 +47,8 @@ Copies
   mirror                   keep a second ring current
 
 Changes of the ring
-  create HOST:PORT...      create the first ring
+  token                    print the command that enrols another node
+  create [HOST:PORT...]    create the first ring
   resize HOST:PORT...      make exactly these nodes the members
   join, leave, replace     stage a change of the members
   force-remove NODE        stage the removal of a dead member
@@ -65,10 +66,12 @@ State of the ring
   consistency              how often reads miss the latest write
 
 Security
-  cert ca|node|user        create certificates
-  secure                   show or change the levels of TLS and access
   user list|add|remove     manage users and their secrets
   grant, revoke            change what a user may do
+  ca                       print the certificate that clients must trust
+  secure                   show or change the levels of TLS and access
+  secure key, rotate       print or replace the ring key
+  cert ca|node|user        create certificates with your own CA
 
 This program
   completion               print the completion script for bash
@@ -82,6 +85,8 @@ Environment
   JAVA_HOME                the Java that runs nodes and commands
   GRAMME_RUN, GRAMME_NODE  in place of --run and --node
   GRAMME_CA, GRAMME_USER, GRAMME_SECRET_FILE   in place of their options
+  GRAMME_RING_KEY_FILE     the ring key, for a node and in place of its option
+  GRAMME_OPEN              true lets a node on a network serve without a user
   GRAMME_CLI_HEAP          the heap of import, export and mirror (256m)
 
 Exit codes
@@ -94,7 +99,8 @@ Exit codes
 Usage: scripts/gramme start [OPTION...] [-Dsetting=value...]
 
 Starts the node, and waits until it is ready. After the timeout, or if the node
-is ready only in part, the command fails, but the node continues to run.
+is ready only in part, the command fails, but the node continues to run. A new
+node on a network prints a token for the other hosts instead.
 
 Without --conf, it uses the configuration, data directory, node id and
 addresses of the last start in the same run directory. Options override them.
@@ -134,6 +140,9 @@ Usage: scripts/gramme prepare
 Creates the class archive, which makes starts faster. The first start does
 this too, if the distribution is writable.
 [start run]
+  --join TOKEN       fetch the ring key with the token of another node, and
+                     join its ring; - reads the token from the standard input
+  --join-file FILE   the same with a token in a file
   --alone            create a ring of this node alone, if it has none
   --redis            open the Redis port, 6379 or that of -Dgramme.redis.port,
                      and create its type

@@ -21,6 +21,7 @@ node_command() {
   if chrt -b 0 true 2>/dev/null; then policy=(chrt -b 0); fi
   # The node shows commands that work when an operator copies them.
   local launcher=("-Dgramme.launcher.program=$(command_name)" "-Dgramme.launcher.default-run=$(absolute "$(default_run)")")
+  launcher+=("-Dgramme.launcher.host-name=$HOSTNAME")
   NODE_COMMAND=(${policy[@]+"${policy[@]}"} "$JAVA" "${JVM_FLAGS[@]}" "${logging[@]}" "-Dconfig.file=$config" "${launcher[@]}" "$@" \
     -cp "$DIST/lib/*" "$MAIN_CLASS")
 }

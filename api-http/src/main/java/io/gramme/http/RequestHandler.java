@@ -11,6 +11,7 @@ import io.gramme.core.model.Blob;
 import io.gramme.http.access.RequestAudit;
 import io.gramme.http.access.RequestCheck;
 import io.gramme.http.access.WaitingClient;
+import io.gramme.http.admin.RingKeyResource;
 import io.gramme.http.batch.BatchResource;
 import io.gramme.http.connection.Responder;
 import io.gramme.http.exchange.DeferredResponse;
@@ -240,6 +241,7 @@ final class RequestHandler implements Responder {
 
   private int maxBodyBytes(Request head) {
     if (BatchResource.serves(head.route())) return BatchResource.MAX_BODY_BYTES;
+    if (Trait.ENROLMENT.appliesTo(head)) return RingKeyResource.MAX_ENROLMENT_BYTES;
     int importBytes = Trait.IMPORT.appliesTo(head) ? RecordBatch.ACCEPTED_BYTES : 0;
     return Math.max(settings.limits().maxValueBytes(), importBytes);
   }

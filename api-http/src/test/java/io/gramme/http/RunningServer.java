@@ -23,6 +23,7 @@ import io.gramme.service.feed.Feeds;
 import io.gramme.service.metrics.MetricSource;
 import io.gramme.service.query.IndexBuilds;
 import io.gramme.service.security.NodeLevels;
+import io.gramme.service.security.RingKeyService;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -62,6 +63,7 @@ public final class RunningServer implements AutoCloseable {
       new SecurityServices(
           access,
           NodeLevels.WITHOUT_CERTIFICATE,
+          RingKeyService.WITHOUT_CERTIFICATE,
           member -> CompletableFuture.completedStage(Optional.empty()));
   public final ActorSystem<Void> system;
   final int port;

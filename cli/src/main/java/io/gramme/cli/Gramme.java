@@ -22,6 +22,7 @@ import io.gramme.cli.ring.RingCommands;
 import io.gramme.cli.ring.StatusCommands;
 import io.gramme.cli.security.AccessCommands;
 import io.gramme.cli.security.CertificateCommand;
+import io.gramme.cli.security.RingKeyCommands;
 import io.gramme.cli.session.Action;
 import io.gramme.cli.session.ConnectionOptions;
 import io.gramme.cli.session.HttpNodeClient;
@@ -237,6 +238,7 @@ public record Gramme(
             StatusCommands::all,
             OverviewCommands::all,
             AccessCommands::all,
+            RingKeyCommands::all,
             () -> List.of(CertificateCommand.action()),
             () -> List.of(DoctorCommand.action(), ConvertCommand.action(), ReloadCommand.action()),
             () -> List.of(Completion.action(this)),

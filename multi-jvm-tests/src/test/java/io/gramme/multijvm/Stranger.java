@@ -56,7 +56,7 @@ final class Stranger implements AutoCloseable {
         ConfigFactory.parseString("gramme.tls.dir = \"" + files + "\"")
             .withFallback(Configuration.load());
     certificates = Certificates.open(config).orElseThrow();
-    tls = new NodeTls(certificates, stateIn(files));
+    tls = new NodeTls(certificates, stateIn(files), false);
     tls.adopt(new RingLevel(level, 1));
     system =
         ActorSystem.create(

@@ -1,5 +1,8 @@
 package io.gramme.documents;
 
+import java.util.List;
+import java.util.Optional;
+
 /**
  * The encryption of a node's connections.
  *
@@ -7,9 +10,25 @@ package io.gramme.documents;
  * @param version a decimal number that grows with each change of the level
  * @param encryptedPeers the peers to which the node sends only TLS
  * @param peers the other members of its ring
+ * @param ringKeys absent with an own CA
+ * @param closed whether its settings forbid lower levels; absent for an earlier version
  */
 public record TlsStatus(
-    String level, String version, Certificate certificate, int encryptedPeers, int peers) {
+    String level,
+    String version,
+    Certificate certificate,
+    int encryptedPeers,
+    int peers,
+    Optional<Keys> ringKeys,
+    Optional<Boolean> closed) {
+
+  /**
+   * What everybody may know of the ring keys of a node.
+   *
+   * @param names that of the key that signs comes first
+   * @param isSupplied whether they come from {@code gramme.tls.ring-key-file}
+   */
+  public record Keys(long generation, List<String> names, boolean isSupplied) {}
 
   /**
    * The certificate of a node.

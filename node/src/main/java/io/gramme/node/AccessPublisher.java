@@ -2,8 +2,6 @@ package io.gramme.node;
 
 import io.gramme.cluster.access.AccessCatalog;
 import io.gramme.cluster.access.AccessKeeper;
-import io.gramme.cluster.access.AccessLevel;
-import io.gramme.cluster.access.ClientLevel;
 import io.gramme.cluster.access.LevelFile;
 import io.gramme.cluster.access.SecurityLevels;
 import io.gramme.service.NodeView;
@@ -15,20 +13,18 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Applies users and levels to this node, and stores the levels in their file. A damaged journal
- * does not lower the levels: those of the file apply until the ring has later ones.
+ * does not lower the levels: those of the file apply until the ring has later ones. A closed node
+ * applies the strict levels, whatever its ring has.
  */
 final class AccessPublisher implements AccessKeeper.Listener {
 
   private static final Logger LOG = LoggerFactory.getLogger(AccessPublisher.class);
 
-  private static final AccessCatalog STRICTEST =
-      new AccessCatalog(new SecurityLevels(ClientLevel.REQUIRE, AccessLevel.ENFORCE), Map.of());
-
   private final NodeView view;
   private final LevelFile file;
   private final Runnable whenPublished;
   private final Executor blocking;
-  private AccessCatalog last;
+  private volatile AccessCatalog last;
 
   /** Applies the levels of the file. Create it before the journal is read. */
   AccessPublisher(NodeView view, LevelFile file, Runnable whenPublished, Executor blocking) {
@@ -37,7 +33,18 @@ final class AccessPublisher implements AccessKeeper.Listener {
     this.whenPublished = whenPublished;
     this.blocking = blocking;
     last = read();
-    view.publishLastLevels(last);
+    // The next start must know that the ring of this node, if it has one by then, is closed.
+    if (view.exposure().isClosed() && last.levelsVersion() == 0) {
+      last = AccessCatalog.INITIAL;
+      store();
+    }
+    view.publishLastLevels(applied(last));
+  }
+
+  private AccessCatalog applied(AccessCatalog stored) {
+    return view.exposure().isClosed()
+        ? new AccessCatalog(SecurityLevels.STRICT, stored.levelsVersion(), stored.users())
+        : stored;
   }
 
   private AccessCatalog read() {
@@ -48,7 +55,7 @@ final class AccessPublisher implements AccessKeeper.Listener {
           "Cannot read the security levels. The node rejects requests until it has read its"
               + " journal: {}",
           e.toString());
-      return STRICTEST;
+      return new AccessCatalog(SecurityLevels.STRICT, Map.of());
     }
   }
 
@@ -66,7 +73,8 @@ final class AccessPublisher implements AccessKeeper.Listener {
             : catalog;
     boolean isChanged = now.levelsVersion() != last.levelsVersion();
     last = now;
-    view.publishAccess(now);
+    view.publishRingLevels(catalog.levels());
+    view.publishAccess(applied(now));
     if (isChanged) blocking.execute(this::store);
     whenPublished.run();
   }
@@ -74,7 +82,7 @@ final class AccessPublisher implements AccessKeeper.Listener {
   /** Stores the current levels, so that two changes in a row cannot overtake each other. */
   private synchronized void store() {
     try {
-      file.write(view.access());
+      file.write(last);
     } catch (IOException e) {
       LOG.error("Cannot store the security levels for the next start: {}", e.toString());
     }

@@ -70,7 +70,6 @@ public final class Node {
    * @param client talks to nodes without a ring
    * @param members reads the reports of other members
    * @param clock of all components of the node
-   * @param tls TLS between nodes; empty without a certificate
    */
   public record PeerClients(
       PeerProbe probe,
@@ -78,7 +77,13 @@ public final class Node {
       NewNodeClient client,
       MemberClient members,
       SteadyClock clock,
-      Optional<NodeTls> tls) {}
+      Protection protection) {
+
+    /** TLS between nodes; empty without a certificate. */
+    Optional<NodeTls> tls() {
+      return protection.tls();
+    }
+  }
 
   private final DataDirectory directory;
   private final DataDirectory hints;
@@ -103,6 +108,7 @@ public final class Node {
     view =
         new NodeView(
             time, new HybridClock(time, settings.maxDrift().toMillis()), peerClients.tls());
+    view.publishExposure(peerClients.protection().exposure());
     peerClients.tls().ifPresent(tls -> tls.begin(directory.nodeId(), new KnownMembers(view)));
     SecureRandom random = new SecureRandom();
     CompletableFuture<NodeGuardian.ServiceRefs> started = new CompletableFuture<>();

@@ -23,13 +23,18 @@ import io.gramme.service.query.IndexBuilds;
 import io.gramme.service.query.Queries;
 import io.gramme.service.ring.RingAdmin;
 import io.gramme.service.security.Access;
+import io.gramme.service.security.KeyClient;
 import io.gramme.service.security.NodeLevels;
+import io.gramme.service.security.ProtectionUpkeep;
+import io.gramme.service.security.RingKeyAdmin;
+import io.gramme.service.security.RingKeyService;
 import io.gramme.service.status.Admin;
 import io.gramme.storage.DataDirectory;
 import java.io.File;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -67,6 +72,7 @@ public final class NodeServices {
   private final ClientReport clients;
   private final OverviewService overview;
   private final NodeLevels nodeLevels;
+  private final Executor blocking;
 
   /**
    * @param node the dependencies of the node's actors
@@ -79,6 +85,7 @@ public final class NodeServices {
       BackupSettings backup) {
     var blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
     ServiceFactory services = new ServiceFactory(node, actors, system, blocking);
+    this.blocking = blocking;
     view = node.view();
     keyValue = services.keyValue();
     buckets = services.buckets();
@@ -94,7 +101,9 @@ public final class NodeServices {
     clients = services.clients();
     NodeReport report = services.report(admin, clients, backups);
     overview = services.overview(admin, report);
-    ringAdmin = services.ringAdmin(admin, overview);
+    ProtectionUpkeep upkeep = services.upkeep(access, nodeLevels, admin);
+    system.scheduler().scheduleWithFixedDelay(SAMPLES, SAMPLES, upkeep::check, blocking);
+    ringAdmin = services.ringAdmin(admin, overview, upkeep);
     metrics = services.metrics();
     pauses = PauseMonitor.start(node.stats());
     startSampling(node, report, system, blocking);
@@ -196,6 +205,11 @@ public final class NodeServices {
   /** The steps of the level of connections between nodes. */
   public NodeLevels nodeLevels() {
     return nodeLevels;
+  }
+
+  /** Creates the service for tokens and rotations, which has state. Call it once. */
+  public RingKeyAdmin ringKeys(KeyClient client) {
+    return RingKeyService.of(view, admin, ringAdmin, client, blocking);
   }
 
   public MetricSource metrics() {

@@ -39,7 +39,9 @@ import io.gramme.service.ring.RingAdminService;
 import io.gramme.service.ring.TransferService;
 import io.gramme.service.security.Access;
 import io.gramme.service.security.AccessService;
+import io.gramme.service.security.FounderMark;
 import io.gramme.service.security.NodeLevels;
+import io.gramme.service.security.ProtectionUpkeep;
 import io.gramme.service.security.SteppedNodeLevels;
 import io.gramme.service.status.Admin;
 import io.gramme.service.status.NodeAdmin;
@@ -153,7 +155,12 @@ final class ServiceFactory {
         .orElse(NodeLevels.WITHOUT_CERTIFICATE);
   }
 
-  RingAdmin ringAdmin(Admin admin, OverviewService overview) {
+  ProtectionUpkeep upkeep(Access access, NodeLevels nodes, Admin admin) {
+    FounderMark mark = FounderMark.in(settings.dataDirectory());
+    return new ProtectionUpkeep(view, access, nodes, mark, admin::hints);
+  }
+
+  RingAdmin ringAdmin(Admin admin, OverviewService overview, ProtectionUpkeep upkeep) {
     return new RingAdminService(
         new RingAdminService.Dependencies(
             node.self(),
@@ -163,10 +170,10 @@ final class ServiceFactory {
             peerClients.client(),
             peerClients.seeds(),
             new TransferService(view, actors.transfers(), scheduler),
-            () -> {
-              system.tell(new NodeGuardian.RingCreated());
-              return actors.catalogs().whenComplete();
-            },
+            () ->
+                CompletableFuture.runAsync(upkeep::onRingCreated, blocking)
+                    .thenRun(() -> system.tell(new NodeGuardian.RingCreated()))
+                    .thenCompose(told -> actors.catalogs().whenComplete()),
             overview::withoutVote,
             new Rejoin(admin::hints, this::restartAsNewNode),
             scheduler));

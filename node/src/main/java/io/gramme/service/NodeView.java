@@ -1,6 +1,7 @@
 package io.gramme.service;
 
 import io.gramme.cluster.access.AccessCatalog;
+import io.gramme.cluster.access.SecurityLevels;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.liveness.FormatVersions;
 import io.gramme.cluster.liveness.Lateness;
@@ -11,6 +12,7 @@ import io.gramme.cluster.ringstate.MemberSupport;
 import io.gramme.cluster.ringstate.MembershipStatus;
 import io.gramme.cluster.ringstate.RingState;
 import io.gramme.cluster.tls.NodeTls;
+import io.gramme.config.Exposure;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.SteadyClock;
 import io.gramme.core.model.Feature;
@@ -51,8 +53,11 @@ public final class NodeView {
   private volatile FormatVersions formats = FormatVersions.OURS;
   private volatile AccessCatalog access = AccessCatalog.EMPTY;
   private volatile boolean isAccessKnown = true;
+  private volatile SecurityLevels ringLevels = SecurityLevels.NONE;
+  private volatile Exposure exposure = Exposure.LOOPBACK;
   private volatile Peers peers = Peers.NONE;
   private volatile ProbeAnswer self;
+  private volatile boolean isClosedInOpenRing;
   private volatile boolean isSettled;
   private volatile boolean isRestarting;
   private volatile boolean arePortsOpen;
@@ -191,6 +196,37 @@ public final class NodeView {
   public void publishAccess(AccessCatalog now) {
     access = now;
     isAccessKnown = true;
+  }
+
+  public void publishRingLevels(SecurityLevels now) {
+    ringLevels = now;
+  }
+
+  /** The levels in the catalog of the ring. Those that this node applies can be stricter. */
+  public SecurityLevels ringLevels() {
+    return ringLevels;
+  }
+
+  public void publishClosedInOpenRing(boolean now) {
+    isClosedInOpenRing = now;
+  }
+
+  /** Whether this node rejects clients that the other members serve. */
+  public boolean isClosedInOpenRing() {
+    return isClosedInOpenRing;
+  }
+
+  public void publishExposure(Exposure now) {
+    exposure = now;
+  }
+
+  public Exposure exposure() {
+    return exposure;
+  }
+
+  /** Whether this node serves other machines without TLS and a user. */
+  public boolean isOpen() {
+    return exposure.isExposed() && !access.levels().isEnforced();
   }
 
   /** The users, grants and levels; without users until {@link #isAccessKnown}. */

@@ -16,6 +16,7 @@ import io.gramme.http.HttpServer;
 import io.gramme.http.HttpSettings;
 import io.gramme.http.OperatorPort;
 import io.gramme.http.admin.SecurityServices;
+import io.gramme.http.probe.HttpKeyClient;
 import io.gramme.http.probe.HttpPeerProbe;
 import io.gramme.http.probe.PeerClocks;
 import io.gramme.http.route.Services;
@@ -181,7 +182,11 @@ record FrontEnd(
                 nodeServices.overview(),
                 nodeServices.ringAdmin(),
                 nodeServices.backups(),
-                new SecurityServices(nodeServices.access(), nodeServices.nodeLevels(), peers::self),
+                new SecurityServices(
+                    nodeServices.access(),
+                    nodeServices.nodeLevels(),
+                    nodeServices.ringKeys(new HttpKeyClient(peers)),
+                    peers::self),
                 reload,
                 shared.metrics()),
             shared,

@@ -3,7 +3,6 @@ package io.gramme.process;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import io.gramme.cluster.tls.Certificates;
-import io.gramme.cluster.tls.NodeTls;
 import io.gramme.config.BackupSettings;
 import io.gramme.config.ConfigReader;
 import io.gramme.config.Configuration;
@@ -26,6 +25,7 @@ import io.gramme.http.probe.RingHttpClient;
 import io.gramme.http.probe.RingProbe;
 import io.gramme.node.Node;
 import io.gramme.node.PlatformSettings;
+import io.gramme.node.Protection;
 import io.gramme.pb.PbPort;
 import io.gramme.redis.RedisPort;
 import io.gramme.storage.engine.DirectoryRefusedException;
@@ -135,17 +135,18 @@ public final class NodeProgram {
     memory.requireStatedLimit();
     new PlatformSettings(config).check();
     ListeningAddress.requireTransport(config, 0);
-    Optional<Certificates> certificates = Certificates.open(config);
     PbPort pb = FrontEnd.pbPort(config);
     RedisPort redis = new RedisPort(RedisSettings.from(config));
     FrontEnd.requireFreePorts(http, pb.settings(), redis.settings());
+    Protection protection = Protection.open(config);
+    Optional<Certificates> certificates = protection.certificates();
     LOG.info("Memory: {}", memory.summary());
     memory.warning().ifPresent(LOG::warn);
     HeapFraction.warnings(config).forEach(LOG::warn);
     describe(config, settings, http, certificates);
     RunDirectory.ofThisProcess().writeAddress(http.host(), http.port());
-    Optional<NodeTls> tls = certificates.map(it -> new NodeTls(it, settings.dataDirectory()));
-    try (HttpPeerProbe probe = new HttpPeerProbe(PROBE_TIMEOUT, httpOverrides(config), tls)) {
+    try (HttpPeerProbe probe =
+        new HttpPeerProbe(PROBE_TIMEOUT, httpOverrides(config), protection.tls())) {
       RingHttpClient client = new RingHttpClient(probe);
       PeerClocks clocks = new PeerClocks();
       SteadyClock clock = Node.clock(config, clocks::latest);
@@ -159,7 +160,12 @@ public final class NodeProgram {
             Node.start(
                 reload.current(),
                 new Node.PeerClients(
-                    new RingProbe(probe, clocks, versions), client, client, client, clock, tls),
+                    new RingProbe(probe, clocks, versions),
+                    client,
+                    client,
+                    client,
+                    clock,
+                    protection),
                 FrontEnd.CHANGE_KINDS);
         LogSettings.name(node.services().admin().self().id());
         frontEnd.open(node);
@@ -177,11 +183,11 @@ public final class NodeProgram {
       Optional<Certificates> certificates) {
     RunDirectory folder = RunDirectory.ofThisProcess();
     folder.writeFolders(settings.dataDirectory(), certificates.map(Certificates::paths));
+    certificates
+        .flatMap(Certificates::signer)
+        .filter(it -> !it.isSupplied())
+        .ifPresent(it -> folder.writeUsesTokens(it.isNew()));
     List<String> warnings = new ArrayList<>(Configuration.pathWarnings(config));
-    if (certificates.isEmpty())
-      Exposure.of(settings, http, PbSettings.from(config), RedisSettings.from(config))
-          .warning()
-          .ifPresent(warnings::add);
     http.reapingWarning(settings.repair().tombstones().reapDelay()).ifPresent(warnings::add);
     warnings.forEach(LOG::warn);
     // The certificates have logged it.

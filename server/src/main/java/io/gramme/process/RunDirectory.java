@@ -46,9 +46,15 @@ record RunDirectory(Optional<Path> folder) {
     certificates.ifPresent(
         paths -> {
           write("tls-certificate", paths.certificate().getFileName().toString());
+          write("tls-key", paths.key().getFileName().toString());
           write("tls-ca", paths.authorities().getFileName().toString());
           write(CERTIFICATES, paths.folder().toAbsolutePath().toString());
         });
+  }
+
+  /** Writes that the node keeps its own ring key, so that its start may have to print a token. */
+  void writeUsesTokens(boolean isNewKey) {
+    write("tokens", isNewKey ? "new" : "stored");
   }
 
   /** Writes warnings, one per line, which the script shows after the start. */

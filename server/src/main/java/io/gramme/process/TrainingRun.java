@@ -13,6 +13,7 @@ import io.gramme.http.probe.PeerVersions;
 import io.gramme.http.probe.RingHttpClient;
 import io.gramme.http.probe.RingProbe;
 import io.gramme.node.Node;
+import io.gramme.node.Protection;
 import io.gramme.pb.PbPort;
 import io.gramme.redis.RedisPort;
 import java.io.IOException;
@@ -142,7 +143,7 @@ public final class TrainingRun {
                 client,
                 client,
                 Node.clock(config, clocks::latest),
-                Optional.empty()),
+                Protection.NONE),
             FrontEnd.CHANGE_KINDS);
     nodes.add(node);
     PbPort pb = FrontEnd.pbPort(config);

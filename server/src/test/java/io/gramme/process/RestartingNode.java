@@ -13,6 +13,7 @@ import io.gramme.http.probe.PeerVersions;
 import io.gramme.http.probe.RingHttpClient;
 import io.gramme.http.probe.RingProbe;
 import io.gramme.node.Node;
+import io.gramme.node.Protection;
 import io.gramme.redis.RedisPort;
 import java.time.Duration;
 import java.util.Map;
@@ -61,7 +62,7 @@ public final class RestartingNode {
     node =
         Node.start(
             config,
-            new Node.PeerClients(peers, client, client, client, clock, Optional.empty()),
+            new Node.PeerClients(peers, client, client, client, clock, Protection.NONE),
             FrontEnd.CHANGE_KINDS);
     frontEnd.open(node);
     node.whenEnded()

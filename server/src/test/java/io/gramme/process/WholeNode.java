@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.gramme.api.connection.ConnectionSettings;
-import io.gramme.cluster.tls.Certificates;
-import io.gramme.cluster.tls.NodeTls;
 import io.gramme.config.Configuration;
 import io.gramme.config.RedisSettings;
 import io.gramme.core.causality.SteadyClock;
@@ -21,6 +19,7 @@ import io.gramme.http.probe.PeerVersions;
 import io.gramme.http.probe.RingHttpClient;
 import io.gramme.http.probe.RingProbe;
 import io.gramme.node.Node;
+import io.gramme.node.Protection;
 import io.gramme.pb.PbConnection;
 import io.gramme.pb.PbPort;
 import io.gramme.redis.RedisConnection;
@@ -37,7 +36,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -48,6 +46,7 @@ public final class WholeNode {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final PeerClocks clocks = new PeerClocks();
+  private final Protection protection;
   private final HttpPeerProbe probe;
   private final AtomicReference<Config> source = new AtomicReference<>(ConfigFactory.empty());
   private final String address;
@@ -98,15 +97,14 @@ public final class WholeNode {
                         ReservedPorts.next())))
             .withFallback(Configuration.load());
     address = "127.0.0.1:" + config.getInt("gramme.http.port");
-    Optional<Certificates> certificates = Certificates.open(config);
-    Optional<NodeTls> tls = certificates.map(it -> new NodeTls(it, directory));
-    probe = new HttpPeerProbe(Duration.ofSeconds(20), Map.of(), tls);
+    protection = Protection.open(config);
+    probe = new HttpPeerProbe(Duration.ofSeconds(20), Map.of(), protection.tls());
     RingHttpClient client = new RingHttpClient(probe);
     SteadyClock clock = Node.clock(config, clocks::latest);
     node =
         Node.start(
             config,
-            new Node.PeerClients(ringProbe(), client, client, client, clock, tls),
+            new Node.PeerClients(ringProbe(), client, client, client, clock, protection),
             FrontEnd.CHANGE_KINDS);
     pb = FrontEnd.pbPort(config);
     redisPort = RedisSettings.from(config).port();
@@ -114,7 +112,7 @@ public final class WholeNode {
             new ReloadedSettings(config, () -> source.get().withFallback(config)),
             clocks,
             probe,
-            certificates,
+            protection.certificates(),
             new HttpPorts(),
             pb,
             new RedisPort(RedisSettings.from(config)))
@@ -207,6 +205,7 @@ public final class WholeNode {
     node.stop();
     node.whenEnded().toCompletableFuture().get(2, TimeUnit.MINUTES);
     probe.close();
+    protection.close();
   }
 
   /** What the process derives from the settings of HTTP for the Protocol Buffers port. */

@@ -20,10 +20,7 @@ record RequestHead(Request request) {
   }
 
   private Attempt.Kind kind() {
-    if (request.isChange())
-      return Trait.FIRST_COMMAND.appliesTo(request)
-          ? Attempt.Kind.FIRST_COMMAND
-          : Attempt.Kind.CHANGE;
+    if (request.isChange()) return Attempt.Kind.CHANGE;
     return request.isRead() && Trait.PROBE.appliesTo(request)
         ? Attempt.Kind.PROBE
         : Attempt.Kind.READ;

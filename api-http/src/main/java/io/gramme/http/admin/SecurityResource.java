@@ -47,7 +47,7 @@ public final class SecurityResource {
 
   /**
    * {@code POST /admin/security} with one level: {@code {"nodes": "speak"}}, {@code {"clients":
-   * "require"}} or {@code {"access": "enforce", "force": false}}.
+   * "require"}} or {@code {"access": "enforce", "force": false, "confirm": "3fa2c1d0"}}.
    */
   public DeferredResponse changeLevel(Request request) {
     return requests.posted(request, this::change);
@@ -71,11 +71,22 @@ public final class SecurityResource {
       }
       default -> {
         AccessLevel next = document.level("access", AccessLevel.class);
+        String confirmed = document.has("confirm") ? document.text("confirm") : "";
+        boolean closes = next == AccessLevel.ENFORCE;
         yield change(
-            state -> state.blockers(next, isForced),
-            levels -> new SecurityLevels(levels.clients(), next));
+            state -> {
+              List<String> reasons = state.blockers(next, isForced);
+              return reasons.isEmpty() && closes ? unconfirmedUsers(confirmed) : reasons;
+            },
+            levels -> closes ? SecurityLevels.STRICT : new SecurityLevels(levels.clients(), next));
       }
     };
+  }
+
+  private List<String> unconfirmedUsers(String confirmed) {
+    return services.access().isOpen()
+        ? new UserReview(services.access().catalog(), services.access().users()).unless(confirmed)
+        : List.of();
   }
 
   private interface Blockers {
@@ -95,7 +106,14 @@ public final class SecurityResource {
                 return CompletableFuture.completedStage(new AdminResult.Refused(reasons));
               // The levels may have changed since the state was read.
               SecurityLevels levels = services.access().catalog().levels();
-              return services.access().setLevels(step.after(levels)).thenCompose(this::shownAfter);
+              SecurityLevels next = step.after(levels);
+              List<String> closed =
+                  next.stricter(levels).equals(next)
+                      ? List.of()
+                      : services.nodes().reasonsAgainstLowering();
+              return closed.isEmpty()
+                  ? services.access().setLevels(next).thenCompose(this::shownAfter)
+                  : CompletableFuture.completedStage(new AdminResult.Refused(closed));
             });
   }
 

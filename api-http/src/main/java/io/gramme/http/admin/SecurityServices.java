@@ -3,6 +3,7 @@ package io.gramme.http.admin;
 import io.gramme.documents.NodeSelf;
 import io.gramme.service.security.Access;
 import io.gramme.service.security.NodeLevels;
+import io.gramme.service.security.RingKeyAdmin;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -11,9 +12,11 @@ import java.util.concurrent.CompletionStage;
  *
  * @param access the users, their grants, and the levels
  * @param nodes the steps of the level of the nodes
+ * @param keys tokens and rotations
  * @param members the client for other members
  */
-public record SecurityServices(Access access, NodeLevels nodes, MemberClient members) {
+public record SecurityServices(
+    Access access, NodeLevels nodes, RingKeyAdmin keys, MemberClient members) {
 
   /** Reads how other members describe themselves. */
   public interface MemberClient {

@@ -3,10 +3,8 @@ package io.gramme.http.admin;
 import io.gramme.cluster.access.AccessCatalog;
 import io.gramme.cluster.access.AccessLevel;
 import io.gramme.cluster.access.ClientLevel;
-import io.gramme.cluster.access.GrantScope;
 import io.gramme.cluster.access.Level;
 import io.gramme.cluster.access.NodeLevel;
-import io.gramme.cluster.access.Permission;
 import io.gramme.cluster.access.SecurityLevels;
 import io.gramme.cluster.catalog.CatalogKeeper;
 import io.gramme.documents.AccessCounts;
@@ -107,14 +105,7 @@ record SecurityState(NodeLevel nodes, AccessCatalog catalog, List<MemberState> m
           "first, "
               + Installation.PROGRAM
               + " secure access watch, to see what enforce would reject");
-    if (levels().clients() != ClientLevel.REQUIRE)
-      reasons.add("clients can use http: " + Installation.PROGRAM + " secure clients require");
-    if (catalog.users().values().stream()
-        .noneMatch(user -> catalog.allows(user, Permission.SECURE, GrantScope.ANY)))
-      reasons.add(
-          "no user has the permission secure: "
-              + Installation.PROGRAM
-              + " grant NAME secure on any");
+    if (levels().clients() != ClientLevel.REQUIRE) reasons.addAll(blockers(ClientLevel.REQUIRE));
     if (refusals() > 0 && !isForced)
       reasons.add(
           "in the last hour, enforce would have rejected "

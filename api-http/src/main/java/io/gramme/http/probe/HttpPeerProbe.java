@@ -47,6 +47,9 @@ public final class HttpPeerProbe implements AutoCloseable {
   private static final int REQUEST_TIMEOUT_FACTOR = 4;
   private static final int THREADS = 2;
 
+  /** For a first contact, whose handshake takes seconds on a busy machine. */
+  private static final Duration FIRST_CONTACT = Duration.ofSeconds(15);
+
   private final Duration timeout;
   private final Map<String, String> httpOverrides;
   private final Optional<NodeTls> tls;
@@ -154,6 +157,12 @@ public final class HttpPeerProbe implements AutoCloseable {
     return get(hostPort, SELF).thenApply(HttpPeerProbe::selfIn);
   }
 
+  /** The same for a node that may just have started. It completes within 30 s. */
+  CompletionStage<Optional<NodeSelf>> meet(String hostPort) {
+    return sendTo(hostPort, SELF, HttpRequest.Builder::GET, FIRST_CONTACT, MAX_BYTES)
+        .thenApply(HttpPeerProbe::selfIn);
+  }
+
   private static Optional<NodeSelf> selfIn(Optional<PeerResponse> response) {
     return response.flatMap(it -> it.document(NodeSelf.class));
   }
@@ -178,14 +187,46 @@ public final class HttpPeerProbe implements AutoCloseable {
    */
   public CompletionStage<Optional<PeerResponse>> post(
       String hostPort, String path, Record document) {
-    byte[] body = new Json(Documents.tree(document)).bytes().bytes();
+    return send(hostPort, path, posting(document));
+  }
+
+  /** The same, but never over http. */
+  CompletionStage<Optional<PeerResponse>> postSecret(
+      String hostPort, String path, Record document) {
+    UnaryOperator<HttpRequest.Builder> form = posting(document);
     return send(
         hostPort,
         path,
-        request ->
-            request
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofByteArray(body)));
+        request -> {
+          if (request.copy().build().uri().getScheme().equals("https")) return form.apply(request);
+          throw new IllegalArgumentException("a secret needs https");
+        });
+  }
+
+  /**
+   * Sends a POST request over a connection of its own, which trusts other servers than this node.
+   *
+   * @return completes within 15 s, and fails if the server does not respond or is not trusted
+   */
+  CompletionStage<Optional<PeerResponse>> postWith(
+      SSLContext trust, String hostPort, String path, Record document) {
+    HttpClient client = connect(Optional.of(trust)).client();
+    return CompletableFuture.supplyAsync(
+            () -> posting(document).apply(request("https://", hostPort, path)), threads)
+        .thenCompose(
+            request ->
+                client.sendAsync(
+                    request.timeout(FIRST_CONTACT).build(), head -> new BoundedBody(MAX_BYTES)))
+        .orTimeout(FIRST_CONTACT.toMillis(), TimeUnit.MILLISECONDS)
+        .thenApply(response -> read(response.statusCode(), response.body()));
+  }
+
+  private static UnaryOperator<HttpRequest.Builder> posting(Record document) {
+    byte[] body = new Json(Documents.tree(document)).bytes().bytes();
+    return request ->
+        request
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofByteArray(body));
   }
 
   /**

@@ -67,7 +67,8 @@ final class PeerScheme {
             "TLS with it fails ("
                 + cause.getMessage()
                 + "): either all nodes of a ring have certificates of the same CA, or none has"
-                + " one");
+                + " one. A node receives the ring key by join TOKEN, and an open ring needs"
+                + " gramme.open = true at each");
         return;
       }
   }
@@ -76,9 +77,8 @@ final class PeerScheme {
   void onResponse(String hostPort, int status, boolean peerHasCertificate) {
     if (tls.isPresent()) return;
     if (REFUSALS.contains(status))
-      add(hostPort, "it accepts only nodes with a certificate, in gramme.tls.dir");
-    if (peerHasCertificate)
-      add(hostPort, "it has a certificate, in gramme.tls.dir, and this node has none");
+      add(hostPort, "it accepts only nodes with a certificate, from a token or gramme.tls.dir");
+    if (peerHasCertificate) add(hostPort, "it has a certificate, and this node has none");
   }
 
   private void add(String hostPort, String text) {

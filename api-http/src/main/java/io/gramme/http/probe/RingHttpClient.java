@@ -87,7 +87,7 @@ public record RingHttpClient(HttpPeerProbe http)
 
   @Override
   public CompletionStage<Optional<Introduction>> meet(Endpoint node) {
-    return http.self(node.value()).thenApply(self -> self.flatMap(Introduction::of));
+    return http.meet(node.value()).thenApply(self -> self.flatMap(Introduction::of));
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.gramme.api.limits.MemoryBudget;
 import io.gramme.http.admin.BackupResource;
 import io.gramme.http.admin.ConnectBackResource;
 import io.gramme.http.admin.ReloadResource;
+import io.gramme.http.admin.RingKeyResource;
 import io.gramme.http.admin.RingResource;
 import io.gramme.http.admin.SecurityCounts;
 import io.gramme.http.admin.SecurityResource;
@@ -50,6 +51,7 @@ public record Resources(
     RestoreResource restore,
     UserResource users,
     SecurityResource security,
+    RingKeyResource ringKey,
     ReloadResource reload,
     ConnectBackResource connectBack,
     Optional<OperatorsPage> page) {
@@ -94,6 +96,7 @@ public record Resources(
         new RestoreResource(services.buckets(), properties, types, services.listing()),
         new UserResource(services.security().access(), limits),
         new SecurityResource(services.security(), services.admin(), counts, limits),
+        new RingKeyResource(services.security().keys(), limits),
         new ReloadResource(services.reload()),
         new ConnectBackResource(),
         hasPage ? Optional.of(new OperatorsPage()) : Optional.empty());

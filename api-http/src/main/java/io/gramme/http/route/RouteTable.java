@@ -32,13 +32,14 @@ public final class RouteTable {
   private static final Requirement OBSERVE = Requirement.of(GrantScope.ANY, Permission.OBSERVE);
   private static final Requirement OPERATE = Requirement.of(GrantScope.ANY, Permission.OPERATE);
   private static final Requirement SECURE = Requirement.of(GrantScope.ANY, Permission.SECURE);
+  private static final Requirement OPERATOR = Requirement.of(Sender.OPERATOR);
   private static final Requirement MEMBER = Requirement.of(Sender.MEMBER);
 
   /** Also a node that has not joined yet. */
   private static final Requirement NODE = Requirement.of(Sender.NODE);
 
   private static final Map<String, Row> ROWS =
-      Stream.of(ofNode(), ofRing(), ofSecurity(), ofPeers())
+      Stream.of(ofNode(), ofRing(), ofSecurity(), ofRingKey(), ofPeers())
           .flatMap(List::stream)
           .collect(Collectors.toUnmodifiableMap(Row::path, row -> row));
 
@@ -105,16 +106,10 @@ public final class RouteTable {
         forOperators("/admin/bucket-types")
             .get(OBSERVE, to -> to.types()::all)
             .unless(Resources::incomplete),
-        forOperators("/admin/ring/create")
-            .post(OPERATE, to -> to.ring()::create)
-            .as(Trait.FIRST_COMMAND),
+        forOperators("/admin/ring/create").post(OPERATE, to -> to.ring()::create),
         // The deprecated alias.
-        forOperators("/admin/ring/found")
-            .post(OPERATE, to -> to.ring()::create)
-            .as(Trait.FIRST_COMMAND),
-        forOperators("/admin/ring/join")
-            .post(OPERATE, to -> to.ring()::join)
-            .as(Trait.FIRST_COMMAND),
+        forOperators("/admin/ring/found").post(OPERATE, to -> to.ring()::create),
+        forOperators("/admin/ring/join").post(OPERATE, to -> to.ring()::join),
         forOperators("/admin/ring/changes")
             .get(OBSERVE, to -> to.ring()::staged)
             .post(OPERATE, to -> to.ring()::stage)
@@ -143,6 +138,19 @@ public final class RouteTable {
             forOperators("/admin/grants/revoke").post(SECURE, to -> to.users()::revoke))
         .map(row -> row.unless(Resources::incomplete))
         .toList();
+  }
+
+  /** A node needs its key before it can reach a ring, so these serve in every state. */
+  private static List<Row> ofRingKey() {
+    return List.of(
+        forClients("/admin/security/ca").get(ANY_USER, to -> to.ringKey()::authorities),
+        forOperators("/admin/security/key").post(OPERATOR, to -> to.ringKey()::keys),
+        forOperators("/admin/security/token").post(OPERATOR, to -> to.ringKey()::token),
+        forOperators("/admin/security/join").post(OPERATOR, to -> to.ringKey()::join),
+        forOperators("/admin/security/enrolled").get(OPERATOR, to -> to.ringKey()::enrolled),
+        forOperators("/admin/security/rotate").post(OPERATOR, to -> to.ringKey()::rotate),
+        forOperators("/internal/ring-keys").post(OPERATOR, to -> to.ringKey()::adopt),
+        forClients("/internal/enrol").post(NOTHING, to -> to.ringKey()::enrol).as(Trait.ENROLMENT));
   }
 
   private static List<Row> ofPeers() {

@@ -8,8 +8,8 @@ public enum Trait {
   HEALTH_CHECK,
   /** Peers read the path to find a node, also before they have a certificate. */
   PROBE,
-  /** The command gives a node its ring. A node with a ring rejects it itself. */
-  FIRST_COMMAND,
+  /** Anyone may send it, so its body has a small limit. */
+  ENROLMENT,
   /** The body has records with all siblings of their keys, so it can be larger than a value. */
   IMPORT,
   /** The row also serves all paths below its own. */

@@ -50,6 +50,14 @@ public final class FixedAccess implements Access {
     return status;
   }
 
+  /** Whether the node counts as one on a network. */
+  public volatile boolean isExposed;
+
+  @Override
+  public boolean isOpen() {
+    return isExposed && !catalog.levels().isEnforced();
+  }
+
   /** The level of the nodes. */
   public NodeLevel nodes() {
     return nodes;

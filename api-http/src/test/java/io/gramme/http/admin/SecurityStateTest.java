@@ -31,7 +31,8 @@ class SecurityStateTest {
         id,
         true,
         true,
-        Optional.of(new TlsStatus("accept", "0", certificate, 0, 0)),
+        Optional.of(
+            new TlsStatus("accept", "0", certificate, 0, 0, Optional.empty(), Optional.empty())),
         new AccessCounts(Optional.of(refusals), Optional.empty(), Optional.empty()));
   }
 

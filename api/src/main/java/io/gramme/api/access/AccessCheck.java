@@ -67,7 +67,7 @@ public final class AccessCheck {
     audit.evaluates(levels.access() != AccessLevel.OFF);
     return levels.access() == AccessLevel.OFF
         && levels.clients() == ClientLevel.ACCEPT
-        && nodes.get() != NodeLevel.REQUIRE;
+        && nodes.get() == NodeLevel.OFF;
   }
 
   /** Whether only users may send requests. */
@@ -100,11 +100,15 @@ public final class AccessCheck {
     if (needs.sender() == Sender.ANYONE) return decided(Decision.UNCHECKED);
     if (new ClosedNode(status, nodes.get()).requiresProof(attempt)) return checkProof(attempt);
     boolean isEnforced = levels.access() == AccessLevel.ENFORCE;
-    if (!attempt.peer().isEncrypted() && (isEnforced || levels.clients() == ClientLevel.REQUIRE)) {
+    // A node without a certificate has no key to protect.
+    boolean isForKey = needs.sender() == Sender.OPERATOR && nodes.get() != NodeLevel.OFF;
+    if (!attempt.peer().isEncrypted()
+        && (isEnforced || isForKey || levels.clients() == ClientLevel.REQUIRE)) {
       audit.refused(attempt, Caller.Unknown.NAMELESS, Reason.NOT_ENCRYPTED, true);
       return decided(NOT_ENCRYPTED);
     }
-    boolean isBinding = isEnforced || nodes.get() == NodeLevel.REQUIRE && needs.isOnlyForNodes();
+    boolean isBinding =
+        isEnforced || isForKey || nodes.get() == NodeLevel.REQUIRE && needs.isOnlyForNodes();
     boolean isAudited = isFirst && levels.access() != AccessLevel.OFF;
     if (!isBinding && !isAudited) return decided(Decision.UNCHECKED);
     return callerOf(attempt).thenApply(caller -> decide(catalog, caller, attempt, isBinding));
@@ -120,7 +124,7 @@ public final class AccessCheck {
         : new Allowed(caller, !isBinding || mayObserve(catalog, caller), isBinding);
   }
 
-  /** Accepts only a node with its certificate, and the operator with the secret of this start. */
+  /** Accepts only a node with its certificate, and the operator. */
   private CompletionStage<Decision> checkProof(Attempt attempt) {
     if (!attempt.peer().isEncrypted() && nodes.get() != NodeLevel.OFF) return decided(CLOSED);
     return callerOf(attempt)
@@ -128,8 +132,7 @@ public final class AccessCheck {
             caller -> {
               boolean isProven =
                   caller instanceof Caller.OfNode
-                      || caller instanceof Caller.Known known
-                          && known.proof() == Caller.Proof.OPERATOR;
+                      || caller instanceof Caller.Known known && isOperator(known.user());
               if (!isProven) return CLOSED;
               Optional<Refused> refusal = refusal(access.catalog(), caller, attempt);
               return refusal.isPresent() ? refusal.get() : new Allowed(caller, true, false);
@@ -171,6 +174,9 @@ public final class AccessCheck {
     if (node.isPresent() && attempt.needs().isForNodes())
       return CompletableFuture.completedStage(new Caller.OfNode(node.get()));
     Credentials credentials = attempt.credentials();
+    if (credentials instanceof Credentials.None && node.filter(this::actsAsOperator).isPresent())
+      return CompletableFuture.completedStage(
+          new Caller.Known(User.OPERATOR, Caller.Proof.CERTIFICATE));
     Optional<String> certified = peer.certificate().flatMap(CertificateKind.USER::nameIn);
     if (certified.isPresent()) {
       String name = certified.get();
@@ -189,11 +195,20 @@ public final class AccessCheck {
         .thenApply(found -> caller(given.name(), found, Caller.Proof.SECRET));
   }
 
+  /** The command line on a member's host presents its certificate. */
+  private boolean actsAsOperator(String node) {
+    return access.status() == Access.Status.NO_RING || isMember.test(node);
+  }
+
+  private static boolean isOperator(User user) {
+    return user.name().equals(User.OPERATOR.name());
+  }
+
   private Caller caller(String name, Access.Identification found, Caller.Proof proof) {
     if (found instanceof Access.Accepted accepted) {
       User user = accepted.user();
-      return new Caller.Known(
-          user, user.name().equals(User.OPERATOR.name()) ? Caller.Proof.OPERATOR : proof);
+      boolean hasSecretOfHost = isOperator(user) && proof == Caller.Proof.SECRET;
+      return new Caller.Known(user, hasSecretOfHost ? Caller.Proof.OPERATOR : proof);
     }
     return found instanceof Access.Unavailable ? new Caller.Unchecked() : unknown(name);
   }
@@ -215,6 +230,9 @@ public final class AccessCheck {
     User user = ((Caller.Known) caller).user();
     if (needs.isOnlyForNodes())
       return Optional.of(forbidden("only nodes with a certificate may send this request"));
+    if (needs.sender() == Sender.OPERATOR && !isOperator(user))
+      return Optional.of(
+          forbidden("only the operator may send this request: run the command on a member's host"));
     for (Permission permission : needs.permissions())
       if (!catalog.allows(user, permission, needs.on()))
         return Optional.of(

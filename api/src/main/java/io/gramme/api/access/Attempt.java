@@ -15,8 +15,6 @@ public record Attempt(
     /** A peer reads to find the node, also before it has a certificate. */
     PROBE,
     /** It changes keys, properties or the ring. */
-    CHANGE,
-    /** It gives a node its ring. A node with a ring rejects it itself. */
-    FIRST_COMMAND
+    CHANGE
   }
 }

@@ -28,7 +28,9 @@ public record Requirement(Sender sender, List<Permission> permissions, GrantScop
     /** A node, also one that is not a member of the ring. */
     NODE,
     /** A node of the ring. */
-    MEMBER
+    MEMBER,
+    /** The operator, at every level: a member, or a holder of its secret or of the ring key. */
+    OPERATOR
   }
 
   public static final Requirement NOTHING =
@@ -81,6 +83,7 @@ public record Requirement(Sender sender, List<Permission> permissions, GrantScop
 
   /** The names of the permissions, for logs. */
   public String names() {
+    if (sender == Sender.OPERATOR) return "operator";
     return isOnlyForNodes()
         ? "certificate of a node"
         : permissions.stream().map(Permission::text).collect(Collectors.joining(","));

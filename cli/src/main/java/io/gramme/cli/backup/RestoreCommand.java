@@ -17,6 +17,7 @@ import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.Program;
 import io.gramme.cli.terminal.ProgressBar;
 import io.gramme.cli.terminal.ProgressMeter;
+import io.gramme.cluster.tls.RingLevelFile;
 import io.gramme.service.backup.files.BackupAge;
 import io.gramme.service.backup.files.BackupCheck;
 import io.gramme.service.backup.files.BackupManifest;
@@ -108,6 +109,14 @@ public final class RestoreCommand {
   private static final String FEEDS_INTO =
       "cursors of change feeds are valid only in their own ring. Consumers that move to this ring"
           + " must resynchronize, without a cursor.";
+
+  private static final String KEY_OF_NODE =
+      "The ring uses TLS, and backups have no key. Add --join TOKEN, with a token of another member,"
+          + " unless the node has gramme.tls.ring-key-file or gramme.tls.dir.";
+  private static final String KEY_OF_CLUSTER =
+      "The ring uses TLS, and backups have no key. The first node creates a new CA and prints a token"
+          + " for the others, unless they have gramme.tls.dir. To keep the ca.pem of clients, give"
+          + " them the saved key in gramme.tls.ring-key-file.";
 
   /** The result of {@code --into}, with its document if that is printed. */
   private record Upload(UploadReport report, Optional<ObjectNode> document) {}
@@ -218,6 +227,8 @@ public final class RestoreCommand {
             .formatted(
                 taken.truncatedTo(ChronoUnit.SECONDS),
                 BackupAge.text(Duration.between(taken, Instant.now()))));
+    if (new RingLevelFile(directory).isStrict())
+      console.line(has(WHOLE_CLUSTER) ? KEY_OF_CLUSTER : KEY_OF_NODE);
     if (!has(WHOLE_CLUSTER)) return;
     console.line(
         "Restore all members from one run of backup --all. Keys that only this node stores, as with"

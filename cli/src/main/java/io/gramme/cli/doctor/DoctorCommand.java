@@ -78,7 +78,7 @@ public final class DoctorCommand {
       }
       ProtobufChecks protobuf = new ProtobufChecks(PbSettings.from(config));
       all.add(pid.isPresent() ? protobuf.ofRunning(session) : protobuf.beforeStart());
-      protobuf.exposure(reader.host("http.host"), tls.isPresent()).ifPresent(all::add);
+      all.add(new ProtectionCheck(reader).diagnose());
       all.add(new RedisCheck(RedisSettings.from(config)).diagnose(pid.isPresent()));
       Path data = settings.get().dataDirectory();
       all.add(checks.disk(data));

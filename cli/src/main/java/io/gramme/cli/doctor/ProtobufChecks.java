@@ -4,11 +4,8 @@ import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.config.PbSettings;
 import io.gramme.config.SettingRefusedException;
-import io.gramme.core.model.Host;
 import io.gramme.documents.Documents;
 import io.gramme.documents.NodeSelf;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.Optional;
 
 /** The checks of the port for Protocol Buffers, for {@code gramme doctor}. */
@@ -45,26 +42,6 @@ record ProtobufChecks(PbSettings settings) {
             OTHER_PORT + ", then restart the node.");
   }
 
-  /**
-   * Compares the address with that of HTTP; empty if the port is no easier to reach.
-   *
-   * @param hasCertificate whether the node can require TLS and users
-   */
-  Optional<Diagnosis> exposure(Host http, boolean hasCertificate) {
-    Host host = settings.host();
-    if (!settings.isOpen() || host.equals(http) || http.isWildcard() || isLoopback(host))
-      return Optional.empty();
-    return Optional.of(
-        Diagnosis.of(
-            CHECK,
-            "other machines can read and write at "
-                + address(settings.port())
-                + ", although HTTP listens only at "
-                + http.inUrl(),
-            !hasCertificate,
-            "Remove gramme.pb.host, or protect the ring. Begin with: gramme cert ca"));
-  }
-
   /** Empty if the node does not respond, or has an earlier version. */
   private static Optional<Integer> openedPort(NodeSession node) {
     try {
@@ -80,14 +57,6 @@ record ProtobufChecks(PbSettings settings) {
         .diagnose(
             CHECK,
             "Open the port in the firewall. If gramme.pb.host has changed, restart the node.");
-  }
-
-  private static boolean isLoopback(Host host) {
-    try {
-      return InetAddress.getByName(host.text()).isLoopbackAddress();
-    } catch (UnknownHostException e) {
-      return false;
-    }
   }
 
   private String address(int port) {

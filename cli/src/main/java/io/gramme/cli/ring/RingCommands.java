@@ -3,15 +3,23 @@ package io.gramme.cli.ring;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.session.Action;
 import io.gramme.cli.session.Action.Argument;
+import io.gramme.cli.session.Action.Option;
 import io.gramme.cli.session.Action.ParsedArguments;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.Patience;
 import io.gramme.cli.terminal.Console;
+import io.gramme.cli.terminal.LocalFile;
+import io.gramme.cluster.tls.JoinToken;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Endpoint;
 import io.gramme.documents.Documents;
 import io.gramme.documents.Plan;
 import io.gramme.documents.StagedList;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.apache.hc.core5.http.HttpStatus;
 
 /** The commands that change a ring, in the order of their use. */
@@ -30,6 +38,10 @@ public final class RingCommands {
   private static final Argument NODE = Argument.one("NODE", "Id of a member, for example n2.");
   private static final Argument NEW_NODE =
       Argument.one("HOST:PORT", "HTTP address of a running node without a ring.");
+
+  private static final Option TOKEN_FILE =
+      new Option(
+          "--token-file", "FILE", "File with the token, which the list of processes then lacks.");
 
   private RingCommands() {}
 
@@ -51,20 +63,25 @@ public final class RingCommands {
 
   private static Action create() {
     return Action.of(
-        "create",
-        "Creates the first ring, of running nodes without one. Once in the life of a cluster.",
-        "create h1:8098 h2:8098 h3:8098",
-        List.of(new Argument("HOST:PORT", "HTTP address of each node.", 1, Integer.MAX_VALUE)),
-        (session, parsed) -> {
-          // Only a node of the new ring can create it, so --node is not necessary.
-          boolean isMember = parsed.arguments().contains(session.node());
-          NodeSession first =
-              isMember
-                  ? session
-                  : new NodeSession(session.client(), parsed.first(), session.console());
-          return create(first, parsed.arguments());
-        },
-        Action::confirmation);
+            "create",
+            "Creates the first ring, of running nodes without one. Once in the life of a cluster.",
+            "create",
+            List.of(
+                Argument.any(
+                    "HOST:PORT",
+                    "HTTP address of each node (default: this node, and those that have used its token).")),
+            (session, parsed) -> {
+              if (parsed.arguments().isEmpty()) return new EnrolledRing(session).create();
+              // Only a node of the new ring can create it, so --node is not necessary.
+              boolean isMember = parsed.arguments().contains(session.node());
+              NodeSession first =
+                  isMember
+                      ? session
+                      : new NodeSession(session.client(), parsed.first(), session.console());
+              return create(first, parsed.arguments());
+            },
+            tree -> tree.path("done").asText().lines().toList())
+        .withExample("create h1:8098 h2:8098 h3:8098");
   }
 
   static NodeResponse create(NodeSession first, List<String> members)
@@ -77,12 +94,34 @@ public final class RingCommands {
 
   private static Action join() {
     return Action.of(
-        "join",
-        "Stages the join of the node at --node, which has no ring, to the ring of a seed. A node that has left this ring sets its data aside first; then repeat the command.",
-        "--node h4:8098 join h1:8098",
-        List.of(Argument.one("SEED", "HTTP address of any member.")),
-        (session, parsed) -> session.post(JOIN, NodeSession.document("seed", parsed.first())),
-        Action::confirmation);
+            "join",
+            "Stages the join of the node at --node, which has no ring, to the ring of a seed. With a token, the node first receives the ring key. A node that has left this ring sets its data aside first; then repeat the command.",
+            "join gramme1:h1:8098:Zk3",
+            List.of(
+                Argument.optional(
+                    "TOKEN|SEED",
+                    "From the command token, or - for the standard input. If the node needs none, the HTTP address of any member.")),
+            RingCommands::join,
+            Action::confirmation)
+        .withExample("--node h4:8098 join h1:8098")
+        .with(TOKEN_FILE);
+  }
+
+  private static NodeResponse join(NodeSession session, ParsedArguments parsed)
+      throws NodeUnreachableException {
+    Optional<Path> file = parsed.path(TOKEN_FILE);
+    if (file.isPresent() == !parsed.arguments().isEmpty())
+      throw new IllegalArgumentException("join needs one of TOKEN, SEED and --token-file FILE");
+    String given = file.isPresent() ? new LocalFile(file.get()).text() : parsed.first();
+    if (file.isEmpty() && Endpoint.isValid(given))
+      return session.post(JOIN, NodeSession.document("seed", given));
+    if (file.isEmpty() && !given.equals("-") && !given.contains(JoinToken.PREFIX))
+      throw new IllegalArgumentException(
+          "join needs a whole token, which begins with " + JoinToken.PREFIX + ", or HOST:PORT");
+    String text =
+        given.equals("-") ? Blob.wrap(LocalFile.valueOf(given, session.console())).text() : given;
+    ObjectNode document = NodeSession.document("token", JoinToken.parse(text).text());
+    return Patience.untilAnswered(session, () -> session.post("/admin/security/join", document));
   }
 
   private static Action leave() {

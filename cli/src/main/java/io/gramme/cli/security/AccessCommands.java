@@ -29,6 +29,7 @@ public final class AccessCommands {
   private static final String SECRETS = USERS + "/secrets";
   private static final String GRANTS = "/admin/grants";
   private static final List<String> CHANGEABLE = List.of("nodes", "clients", "access");
+  private static final String FINGERPRINTS = "fingerprints";
   private static final String ON = "on";
   private static final int MAX_ATTEMPTS = 5;
   private static final Duration PAUSE = Duration.ofMillis(200);
@@ -37,6 +38,10 @@ public final class AccessCommands {
       Option.flag(
           "--force",
           "access enforce: ignore that watch has logged requests that enforce would reject.");
+  private static final Option CONFIRM =
+      new Option("--confirm", "CODE", "access enforce: keep the users that it has listed.");
+  private static final Option OUT =
+      new Option("--out", "FOLDER", "add: write ca.pem, the secret and a file for source there.");
   private static final Option FROM =
       Option.list("--from", "NETWORK", "add: accept the user only from here, as 10.1.0.0/16.");
   private static final Option PASSWORD_FILE =
@@ -63,8 +68,8 @@ public final class AccessCommands {
   private static Action secure() {
     return Action.of(
             "secure",
-            "Shows the security levels of the ring, or changes one of them by one step. Each step"
-                + " can be reverted.",
+            "Shows the security levels of the ring, or changes one of them by one step. Lower"
+                + " levels on a network need gramme.open.",
             "secure",
             List.of(
                 Argument.any(
@@ -72,10 +77,10 @@ public final class AccessCommands {
                     "nodes: accept, speak, require. clients: accept, require. access: off, watch,"
                         + " enforce.")),
             AccessCommands::showOrSetLevel,
-            tree -> new SecurityView(Documents.read(tree, SecurityStatus.class)).lines())
-        .withExample("secure nodes speak")
+            AccessCommands::levelLines)
         .withExample("secure access watch")
-        .with(FORCE);
+        .with(FORCE, CONFIRM)
+        .withSubcommands(RingKeyCommands.key(), RingKeyCommands.rotate());
   }
 
   private static Action user() {
@@ -88,10 +93,10 @@ public final class AccessCommands {
                 Argument.optional("NAME", "Name of the user.")),
             AccessCommands::changeUser,
             AccessCommands::userLines)
-        .withExample("user add shop --from 10.1.0.0/16")
+        .withExample("user add shop --out shop --from 10.1.0.0/16")
         .withExample("user secret shop")
         .withExample("user secret shop --remove-older")
-        .with(FROM, PASSWORD_FILE, REMOVE_OLDER);
+        .with(OUT, FROM, PASSWORD_FILE, REMOVE_OLDER);
   }
 
   private static Action grant(String name, String summary, String path) {
@@ -112,19 +117,37 @@ public final class AccessCommands {
   private static NodeResponse showOrSetLevel(NodeSession session, ParsedArguments parsed)
       throws NodeUnreachableException {
     List<String> arguments = parsed.arguments();
-    if (arguments.isEmpty() && !parsed.force()) return warned(session, session.get(SECURITY));
+    if (arguments.isEmpty() && !parsed.force() && !parsed.has(CONFIRM.name()))
+      return withFingerprints(session, warned(session, session.get(SECURITY)));
     if (arguments.size() != 2 || !CHANGEABLE.contains(parsed.first()))
       throw new IllegalArgumentException(
           "secure nodes LEVEL, secure clients LEVEL, or secure access LEVEL");
     ObjectNode document = NodeSession.document(parsed.first(), parsed.second());
     if (parsed.force()) document.put("force", true);
+    parsed.option(CONFIRM.name()).ifPresent(code -> document.put("confirm", code));
     return warned(session, session.post(SECURITY, document));
+  }
+
+  /** A node of an earlier version, or without a certificate, has none to show. */
+  private static NodeResponse withFingerprints(NodeSession session, NodeResponse levels)
+      throws NodeUnreachableException {
+    if (!levels.isDone()) return levels;
+    JsonNode all = session.get(RingKeyCommands.CA).tree().path(FINGERPRINTS);
+    return all.isArray()
+        ? NodeResponse.of(levels.tree().<ObjectNode>deepCopy().set(FINGERPRINTS, all))
+        : levels;
+  }
+
+  private static List<String> levelLines(JsonNode tree) {
+    List<String> fingerprints =
+        tree.path(FINGERPRINTS).valueStream().map(JsonNode::asText).toList();
+    return new SecurityView(Documents.read(tree, SecurityStatus.class), fingerprints).lines();
   }
 
   private static NodeResponse changeUser(NodeSession session, ParsedArguments parsed)
       throws NodeUnreachableException {
     String change = parsed.first();
-    rejectOthers(parsed, change.equals("add"), FROM, PASSWORD_FILE);
+    rejectOthers(parsed, change.equals("add"), OUT, FROM, PASSWORD_FILE);
     rejectOthers(parsed, change.equals("secret"), REMOVE_OLDER);
     if (change.equals("list") && parsed.arguments().size() == 1)
       return warned(session, session.get(USERS));
@@ -156,9 +179,25 @@ public final class AccessCommands {
     String done =
         "Added " + name + ". Next: " + Program.NAME + " grant " + name + " PERMISSIONS on SCOPE";
     Optional<String> file = parsed.option(PASSWORD_FILE.name());
+    Optional<ClientFolder> out = parsed.path(OUT).map(ClientFolder::new);
+    if (out.isPresent() && file.isPresent())
+      throw new IllegalArgumentException("--out writes a new secret, so omit --password-file");
+    if (out.isPresent()) return addWithFolder(session, out.get(), document, done);
     if (file.isEmpty()) return withNewSecret(session, parsed, USERS, document, done);
     document.put("password", LocalFile.secretIn(file.get(), session.console()));
     return confirmed(session, post(session, USERS, document), done);
+  }
+
+  private static NodeResponse addWithFolder(
+      NodeSession session, ClientFolder out, ObjectNode document, String done)
+      throws NodeUnreachableException {
+    String secret = Secret.create(new SecureRandom());
+    NodeResponse written = out.write(session, document.get("name").asText(), secret);
+    if (!written.isDone()) return written;
+    NodeResponse response = post(session, USERS, document.put("secret", secret));
+    if (!response.isDone() && response.exit() != NodeResponse.Exit.UNREACHABLE) out.discardSecret();
+    return confirmed(
+        session, response, "Wrote ca.pem, secret and env to " + out.folder() + ". " + done);
   }
 
   /**

@@ -13,12 +13,19 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Formats the security levels of a ring as lines for a terminal. */
-record SecurityView(SecurityStatus status) {
+/**
+ * Formats the security levels of a ring as lines for a terminal.
+ *
+ * @param fingerprints of its CAs
+ */
+record SecurityView(SecurityStatus status, List<String> fingerprints) {
 
   private static final String NEXT = "Next: " + Program.NAME + " ";
   private static final String NEXT_WHEN_POSSIBLE =
       "Next, when nothing blocks it: " + Program.NAME + " ";
+
+  private static final String WITHOUT_CERTIFICATES =
+      "Next: give all nodes one gramme.tls.ring-key-file, and restart them in turn.";
 
   /** One of the three levels, with its next step. */
   private record Row(String name, String level, Optional<Step> next) {
@@ -57,8 +64,10 @@ record SecurityView(SecurityStatus status) {
     lines.add("");
     lines.addAll(members());
     lines.addAll(requests());
-    if (names(each -> each.certificate().isPresent()).isEmpty()) lines.add(NEXT + "cert ca");
-    else rows.stream().flatMap(row -> row.advice().stream()).findFirst().ifPresent(lines::add);
+    fingerprints.forEach(each -> lines.add("SHA-256 of the CA: " + each));
+    if (names(each -> each.certificate().isPresent()).isEmpty()) lines.add(WITHOUT_CERTIFICATES);
+    // The level of the nodes rises by itself, and enforce raises that of the clients.
+    else rows.get(rows.size() - 1).advice().ifPresent(lines::add);
     return lines;
   }
 

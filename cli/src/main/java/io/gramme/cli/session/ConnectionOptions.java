@@ -13,15 +13,18 @@ import java.util.Optional;
  * @param authorities the file with the trusted CAs
  * @param user the name of the user that sends the requests
  * @param secretFile the file with the secret of this user
+ * @param ringKey the file with the ring key, whose holder is the operator
  */
 public record ConnectionOptions(
     Optional<String> scheme,
     Optional<Path> authorities,
     Optional<String> user,
-    Optional<String> secretFile) {
+    Optional<String> secretFile,
+    Optional<Path> ringKey) {
 
   public static final ConnectionOptions NONE =
-      new ConnectionOptions(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+      new ConnectionOptions(
+          Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
   private static final Option AUTHORITIES =
       new Option(
@@ -37,15 +40,22 @@ public record ConnectionOptions(
           "FILE",
           "File with the secret of --user (default: a prompt; or set GRAMME_SECRET_FILE).");
 
+  private static final Option RING_KEY_FILE =
+      new Option(
+          "--ring-key-file",
+          "FILE",
+          "Act as the operator on a host without a node (or set GRAMME_RING_KEY_FILE).");
+
   /** The options, which all commands have. */
-  public static final List<Option> ALL = List.of(AUTHORITIES, USER, SECRET_FILE);
+  public static final List<Option> ALL = List.of(AUTHORITIES, USER, SECRET_FILE, RING_KEY_FILE);
 
   /** The environment variable of each option. */
   public static final Map<String, String> VARIABLES =
       Map.of(
           "GRAMME_CA", AUTHORITIES.name(),
           "GRAMME_USER", USER.name(),
-          "GRAMME_SECRET_FILE", SECRET_FILE.name());
+          "GRAMME_SECRET_FILE", SECRET_FILE.name(),
+          "GRAMME_RING_KEY_FILE", RING_KEY_FILE.name());
 
   /**
    * Reads the options.
@@ -56,13 +66,16 @@ public record ConnectionOptions(
   public static ConnectionOptions of(NodeUrl url, Action.ParsedArguments parsed) {
     Optional<String> user = parsed.option(USER.name());
     Optional<String> authorities = parsed.option(AUTHORITIES.name());
-    Optional<String> implied = user.or(() -> authorities).map(each -> NodeUrl.HTTPS);
+    Optional<String> ringKey = parsed.option(RING_KEY_FILE.name());
+    Optional<String> implied =
+        user.or(() -> authorities).or(() -> ringKey).map(each -> NodeUrl.HTTPS);
     ConnectionOptions all =
         new ConnectionOptions(
             url.scheme().or(() -> implied),
             authorities.map(Path::of),
             user,
-            parsed.option(SECRET_FILE.name()));
+            parsed.option(SECRET_FILE.name()),
+            ringKey.map(Path::of));
     if (user.isPresent() && !all.isEncrypted(false))
       throw new IllegalArgumentException(
           "--user needs https, because http would reveal the secret");

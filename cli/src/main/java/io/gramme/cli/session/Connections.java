@@ -1,6 +1,8 @@
 package io.gramme.cli.session;
 
 import io.gramme.cli.terminal.PemFile;
+import io.gramme.cluster.tls.CertificatePaths;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -68,8 +70,8 @@ final class Connections {
     boolean isEncrypted = options.isEncrypted(node.certificates().isPresent());
     if (!isEncrypted && node.certificates().isEmpty() && node.mayBeClosed())
       return new Security(Optional.empty(), node.operator());
-    if (!isEncrypted || node.certificates().isEmpty()) return security(isEncrypted);
-    LocalNode.PublicFiles files = node.certificates().get();
+    if (!isEncrypted || readableFiles().isEmpty()) return security(isEncrypted);
+    CertificatePaths files = node.certificates().get();
     SSLContext context =
         ServerTrust.ofNode(
             options.authorities().orElse(files.authorities()), new PemFile(files.certificate()));
@@ -82,15 +84,22 @@ final class Connections {
 
   private Security security(boolean isEncrypted) {
     if (!isEncrypted) return Security.NONE;
+    if (options.ringKey().isPresent() && options.user().isEmpty())
+      return new Security(
+          Optional.of(ServerTrust.ofRingKey(options.ringKey().get())), Optional.empty());
     Optional<Path> authorities =
-        options
-            .authorities()
-            .or(
-                () ->
-                    local.flatMap(LocalNode::certificates).map(LocalNode.PublicFiles::authorities));
+        options.authorities().or(() -> readableFiles().map(CertificatePaths::authorities));
+    // All members accept the certificate of a member as that of the operator.
+    Optional<CertificatePaths> own =
+        readableFiles().filter(it -> options.user().isEmpty() && Files.isReadable(it.key()));
     SSLContext context =
-        authorities.map(ServerTrust::ofAuthorities).orElseGet(ServerTrust::ofSystem);
+        authorities.map(it -> ServerTrust.ofAuthorities(it, own)).orElseGet(ServerTrust::ofSystem);
     return new Security(Optional.of(context), user());
+  }
+
+  /** Only the system user of a node with a ring key can read its files. */
+  private Optional<CertificatePaths> readableFiles() {
+    return local.flatMap(LocalNode::certificates).filter(it -> Files.isReadable(it.certificate()));
   }
 
   /** Asks for the secret once, also if a command uses several nodes. */

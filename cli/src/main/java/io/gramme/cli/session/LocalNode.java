@@ -16,10 +16,8 @@ import java.util.Optional;
  * @param certificates empty if it has no certificate
  * @param data its data directory; empty if this system user cannot read it
  */
-public record LocalNode(String address, Optional<PublicFiles> certificates, Optional<Path> data) {
-
-  /** The files with the node's certificate and with its trusted CAs. */
-  public record PublicFiles(Path certificate, Path authorities) {}
+public record LocalNode(
+    String address, Optional<CertificatePaths> certificates, Optional<Path> data) {
 
   private static final List<String> LOOPBACK = List.of("127.0.0.1", "localhost", "[::1]");
 
@@ -35,9 +33,11 @@ public record LocalNode(String address, Optional<PublicFiles> certificates, Opti
   }
 
   /** An earlier version writes no names. */
-  private static PublicFiles filesIn(Path folder, Path run) {
+  private static CertificatePaths filesIn(Path folder, Path run) {
     CertificatePaths usual = CertificatePaths.in(folder);
-    return new PublicFiles(
+    return new CertificatePaths(
+        folder,
+        text(run.resolve("tls-key")).map(folder::resolve).orElse(usual.key()),
         text(run.resolve("tls-certificate")).map(folder::resolve).orElse(usual.certificate()),
         text(run.resolve("tls-ca")).map(folder::resolve).orElse(usual.authorities()));
   }

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 class ProtobufChecksTest {
 
   private static final Host LOOPBACK = new Host("127.0.0.1");
-  private static final Host ALL = new Host("0.0.0.0");
 
   @Test
   void findsPortInUseBeforeStart() throws IOException {
@@ -58,15 +57,6 @@ class ProtobufChecksTest {
     Diagnosis diagnosis = checks(8087, false).ofRunning(node("{\"id\":\"n1\"}"));
     assertThat(diagnosis.isGood()).isTrue();
     assertThat(diagnosis.text()).startsWith("not checked");
-  }
-
-  @Test
-  void findsUnprotectedPortThatIsMoreExposedThanHttp() {
-    ProtobufChecks everywhere = new ProtobufChecks(new PbSettings(ALL, 8087, true, 1));
-    assertThat(everywhere.exposure(LOOPBACK, false).orElseThrow().isGood()).isFalse();
-    assertThat(everywhere.exposure(LOOPBACK, true).orElseThrow().isGood()).isTrue();
-    assertThat(everywhere.exposure(ALL, false)).isEmpty();
-    assertThat(checks(8087, true).exposure(new Host("10.0.0.7"), false)).isEmpty();
   }
 
   private static ProtobufChecks checks(int port, boolean isSet) {

@@ -47,7 +47,8 @@ class ConnectionOptionsTest {
                 Optional.of("https"),
                 Optional.of(Path.of("ca.pem")),
                 Optional.of("shop"),
-                Optional.of("s")));
+                Optional.of("s"),
+                Optional.empty()));
   }
 
   @ParameterizedTest

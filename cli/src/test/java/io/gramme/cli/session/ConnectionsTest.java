@@ -127,7 +127,8 @@ class ConnectionsTest {
         Optional.of("https"),
         authorities,
         secretFile.map(each -> "shop"),
-        secretFile.map(Path::toString));
+        secretFile.map(Path::toString),
+        Optional.empty());
   }
 
   private static void get(NodeClient client, String node) throws NodeUnreachableException {
@@ -162,7 +163,11 @@ class ConnectionsTest {
     get(client(Optional.of(plain), ConnectionOptions.NONE), address);
     ConnectionOptions http =
         new ConnectionOptions(
-            Optional.of("http"), Optional.empty(), Optional.empty(), Optional.empty());
+            Optional.of("http"),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
     get(client(Optional.of(local(address)), http), address);
     assertThat(received).containsExactly("nobody", "nobody");
   }
@@ -175,7 +180,11 @@ class ConnectionsTest {
     get(client(Optional.of(plain), ConnectionOptions.NONE), address);
     ConnectionOptions http =
         new ConnectionOptions(
-            Optional.of("http"), Optional.empty(), Optional.empty(), Optional.empty());
+            Optional.of("http"),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
     get(client(Optional.of(local(address)), http), address);
     assertThat(received).containsExactly(OPERATOR, "nobody");
   }

@@ -15,6 +15,9 @@ public record AccessCatalog(SecurityLevels levels, long levelsVersion, Map<Strin
   /** The catalog of a ring without protection. */
   public static final AccessCatalog EMPTY = new AccessCatalog(SecurityLevels.NONE, Map.of());
 
+  /** The catalog of a closed node before it has that of a ring. Each change has a later version. */
+  public static final AccessCatalog INITIAL = new AccessCatalog(SecurityLevels.STRICT, 1, Map.of());
+
   public AccessCatalog {
     users = Map.copyOf(users);
   }

@@ -197,7 +197,7 @@ public record AccessEntries(Map<AccessKey, Siblings> entries)
   }
 
   /** What the entries allow. */
-  AccessCatalog catalog() {
+  public AccessCatalog catalog() {
     if (entries.isEmpty()) return AccessCatalog.EMPTY;
     Map<String, User> users = new HashMap<>();
     Map<String, Map<GrantScope, Set<Permission>>> grants = new HashMap<>();

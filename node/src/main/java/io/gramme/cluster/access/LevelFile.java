@@ -3,6 +3,7 @@ package io.gramme.cluster.access;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.OwnerOnly;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,10 @@ public record LevelFile(Path path) {
             new SecurityLevels(clients.get(), access.get()), Long.parseLong(fields[0]), Map.of());
     }
     throw new IOException(path + " has no security levels");
+  }
+
+  public void delete() throws IOException {
+    Files.deleteIfExists(path);
   }
 
   /** Replaces the levels of the file. */

@@ -12,6 +12,15 @@ public record SecurityLevels(ClientLevel clients, AccessLevel access) {
   /** The levels of a new ring without certificates. */
   public static final SecurityLevels NONE = new SecurityLevels(ClientLevel.ACCEPT, AccessLevel.OFF);
 
+  /** The levels of a closed ring. */
+  public static final SecurityLevels STRICT =
+      new SecurityLevels(ClientLevel.REQUIRE, AccessLevel.ENFORCE);
+
+  /** Whether only users may send requests, and only over TLS. */
+  public boolean isEnforced() {
+    return access == AccessLevel.ENFORCE;
+  }
+
   /** The stricter level of each kind. It applies after concurrent changes. */
   public SecurityLevels stricter(SecurityLevels other) {
     return new SecurityLevels(

@@ -4,9 +4,13 @@ import java.nio.file.Path;
 import java.security.Principal;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Detects files of another CA than that of the ring. They are valid in themselves, so only the
@@ -18,12 +22,14 @@ final class ForeignPeers {
   /** A node probes its members and seeds much more often. */
   private static final Duration MAX_AGE = Duration.ofSeconds(30);
 
+  private static final int MAX_PEERS = 1_024;
+
   /** A handshake with a peer of another CA. */
   private record Mismatch(String peer, String reason, long atNanos) {}
 
   private final CertificatePaths paths;
   private final List<X509Certificate> chain;
-  private volatile Optional<Mismatch> last = Optional.empty();
+  private final Map<String, Mismatch> byPeer = new ConcurrentHashMap<>();
   private volatile boolean hasPeerOfSameCa;
 
   /**
@@ -54,7 +60,18 @@ final class ForeignPeers {
   }
 
   private void note(String peer, String reason) {
-    last = Optional.of(new Mismatch(peer, reason, System.nanoTime()));
+    if (recent(any -> true).count() < MAX_PEERS)
+      byPeer.put(peer, new Mismatch(peer, reason, System.nanoTime()));
+  }
+
+  private Stream<Mismatch> recent(Predicate<String> isMember) {
+    byPeer.values().removeIf(it -> System.nanoTime() - it.atNanos() > MAX_AGE.toNanos());
+    return byPeer.values().stream().filter(it -> isMember.test(it.peer()));
+  }
+
+  /** The number of members that have lately shown another CA. */
+  long count(Predicate<String> isMember) {
+    return recent(isMember).count();
   }
 
   /**
@@ -63,8 +80,9 @@ final class ForeignPeers {
    * @param isMember whether the peer with a name belongs to the ring
    */
   Optional<String> fault(Predicate<String> isMember) {
-    return last.filter(it -> !hasPeerOfSameCa && isMember.test(it.peer()))
-        .filter(it -> System.nanoTime() - it.atNanos() < MAX_AGE.toNanos())
+    return recent(isMember)
+        .filter(it -> !hasPeerOfSameCa)
+        .max(Comparator.comparingLong(Mismatch::atNanos))
         .map(
             it ->
                 "%s is of another CA than the peers of this node: %s. Give all nodes files of the same CA; a restart is not necessary"

@@ -2,7 +2,6 @@ package io.gramme.cluster.tls;
 
 import io.gramme.config.SettingRefusedException;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertificateException;
@@ -20,10 +19,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509ExtendedKeyManager;
 import javax.security.auth.x500.X500Principal;
 
 /**
@@ -43,9 +40,6 @@ record NodeCertificate(
     PeerTrust peers,
     ForeignPeers foreign,
     SSLContext context) {
-
-  /** Of the key store in memory, which requires one. */
-  private static final char[] PASSWORD = "memory".toCharArray();
 
   /**
    * Creates a certificate from its files.
@@ -79,7 +73,7 @@ record NodeCertificate(
               .map(each -> each.getNotAfter().toInstant())
               .min(Comparator.naturalOrder())
               .orElseThrow();
-      KeyManager keys = new ObservedKeys(keyManager(key, chain), foreign);
+      KeyManager keys = new ObservedKeys(new KeyWithChain(key, chain).manager(), foreign);
       return new NodeCertificate(name, leaf, expiry, peers, foreign, context(keys, peers));
     } catch (GeneralSecurityException e) {
       throw files.refused(files.paths().certificate(), "cannot be used: " + e.getMessage());
@@ -163,19 +157,6 @@ record NodeCertificate(
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(new KeyManager[] {keys}, new TrustManager[] {peers}, null);
     return context;
-  }
-
-  /**
-   * Creates a manager that keeps the key decrypted. A manager of type {@code PKIX} decrypts it in
-   * each handshake, with 10,000 rounds of a hash.
-   */
-  static X509ExtendedKeyManager keyManager(PrivateKey key, List<X509Certificate> chain)
-      throws GeneralSecurityException {
-    KeyStore store = Authorities.emptyStore();
-    store.setKeyEntry("node", key, PASSWORD, chain.toArray(X509Certificate[]::new));
-    KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
-    keys.init(store, PASSWORD);
-    return (X509ExtendedKeyManager) keys.getKeyManagers()[0];
   }
 
   /** The reason why peers reject this certificate now; empty if they accept it. */

@@ -6,7 +6,9 @@ import io.gramme.cluster.liveness.Peers;
 import io.gramme.config.SettingRefusedException;
 import io.gramme.core.model.NodeId;
 import io.gramme.documents.NodeSelf;
+import io.gramme.documents.TlsStatus;
 import io.gramme.documents.overview.Installation;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -73,7 +75,8 @@ public final class NodeTls implements AutoCloseable {
       };
 
   private final Certificates certificates;
-  private final LevelFile file;
+  private final boolean isClosed;
+  private final RingLevelFile file;
   private final OpenConnections connections = new OpenConnections();
   private final RefusalLog refusals = new RefusalLog();
   private final Map<NodeId, Received> reports = new ConcurrentHashMap<>();
@@ -85,19 +88,19 @@ public final class NodeTls implements AutoCloseable {
   /** The context at the last check. */
   private volatile SSLContext context;
 
-  /** Whether the log names the next step of this ring. */
-  private boolean isStepLogged;
-
   /**
    * Reads the level and prepares the first handshake.
    *
    * @param dataDirectory contains the level
+   * @param isClosed whether the node requires TLS until it has the level of its ring
    */
-  public NodeTls(Certificates certificates, Path dataDirectory) {
+  public NodeTls(Certificates certificates, Path dataDirectory, boolean isClosed) {
     this.certificates = certificates;
-    file = new LevelFile(dataDirectory);
+    this.isClosed = isClosed;
+    file = new RingLevelFile(dataDirectory);
     context = certificates.context();
-    level = file.read();
+    RingLevel stored = file.read();
+    level = isClosed && (!file.exists() || stored.version() == 0) ? RingLevel.STRICT : stored;
     thread =
         Executors.newSingleThreadScheduledExecutor(
             new ThreadFactoryBuilder().setNameFormat("gramme-tls").setDaemon(true).build());
@@ -120,12 +123,7 @@ public final class NodeTls implements AutoCloseable {
    * @throws SettingRefusedException if the certificate belongs to another node
    */
   public void begin(NodeId self, Membership ring) {
-    if (!certificates.name().equals(CertificateKind.NODE.uri(self.value())))
-      throw new SettingRefusedException(
-          "The certificate in gramme.tls.dir belongs to "
-              + certificates.name()
-              + ", and this node is "
-              + self);
+    certificates.begin(self);
     membership = ring;
     file.write(level);
     LOG.info("The level of connections between nodes is {}", level.level().text());
@@ -141,7 +139,21 @@ public final class NodeTls implements AutoCloseable {
    * is no sign of that. Files of another CA show after the first connection to a peer.
    */
   public Optional<String> fault() {
-    return certificates.fault().or(() -> certificates.foreignPeers().fault(this::isAccepted));
+    ForeignPeers foreign = certificates.foreignPeers();
+    if (certificates.signer().isEmpty())
+      return certificates.fault().or(() -> foreign.fault(this::isAccepted));
+    // Several members can have missed a rotation, and still reach each other.
+    if (foreign.count(this::isAccepted) <= reportingPeers()) return Optional.empty();
+    return Optional.of(
+        certificates.signer().get().isSupplied()
+            ? "The peers of this node have another ring key. Give all nodes the same gramme.tls.ring-key-file; a restart is not necessary"
+            : "The peers of this node have another ring key, as after a rotation that it has missed. Run %s token on the host of another member, and then here: %s join TOKEN"
+                .formatted(Installation.PROGRAM, Installation.PROGRAM));
+  }
+
+  /** The number of peers that have responded over TLS in the last 15 s. */
+  public long reportingPeers() {
+    return reports.keySet().stream().filter(peer -> report(peer).isPresent()).count();
   }
 
   private boolean isAccepted(String name) {
@@ -270,7 +282,16 @@ public final class NodeTls implements AutoCloseable {
               if (!membership.isAccepted(peer.get()) || membership.isOfAnotherRing(self)) return;
               reports.put(peer.get(), new Received(report, System.nanoTime()));
               adopt(report.level());
+              report.keys().ifPresent(this::follow);
             });
+  }
+
+  private void follow(TlsStatus.Keys ofPeer) {
+    try {
+      if (certificates.signer().isPresent()) certificates.signer().get().follow(ofPeer);
+    } catch (IOException e) {
+      refusals.log("this node cannot store that its old ring key is dropped: " + e);
+    }
   }
 
   /** The last report of a peer; empty if it has sent none for 15 s. */
@@ -288,7 +309,13 @@ public final class NodeTls implements AutoCloseable {
     long count =
         members.byId().values().stream().filter(peer -> encrypted.contains(hostPort(peer))).count();
     return new TlsReport(
-        level, certificates.name(), certificates.expiry(), (int) count, members.byId().size());
+        level,
+        certificates.name(),
+        certificates.expiry(),
+        (int) count,
+        members.byId().size(),
+        certificates.signer().map(RingSigner::status),
+        isClosed);
   }
 
   private static String hostPort(Peers.Peer peer) {
@@ -315,27 +342,10 @@ public final class NodeTls implements AutoCloseable {
                   peer -> !unreachable.contains(peer),
                   TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))
               : EncryptionPlan.NONE;
-      logNextStep();
     } catch (RuntimeException e) {
       // An exception would end the schedule.
       LOG.error("The check of the connections failed", e);
     }
-  }
-
-  /** All members have certificates, but their connections are plain. */
-  private void logNextStep() {
-    Set<NodeId> members = membership.members().byId().keySet();
-    boolean canEncrypt =
-        level.level() == NodeLevel.ACCEPT
-            && !members.isEmpty()
-            && members.stream().allMatch(member -> report(member).isPresent());
-    if (canEncrypt && !isStepLogged)
-      LOG.warn(
-          "All members have certificates, but their connections are not encrypted."
-              + " Next: "
-              + Installation.PROGRAM
-              + " secure nodes speak");
-    isStepLogged = canEncrypt;
   }
 
   /** Ends the thread that checks the connections. */

@@ -17,6 +17,21 @@ public record RingLevel(NodeLevel level, long version) implements Comparable<Rin
   private static final Comparator<RingLevel> ORDER =
       Comparator.comparingLong(RingLevel::version).thenComparing(RingLevel::level);
 
+  /** The level of a closed node before it has that of its ring, and of a restored one. */
+  public static final RingLevel STRICT = new RingLevel(NodeLevel.REQUIRE, 0);
+
+  /** The ring's own two steps never reach this version, and those of an operator begin here. */
+  private static final long FIRST_CHOSEN = 1_000;
+
+  /** The next version, with the level that an operator has chosen. */
+  public RingLevel chosen(NodeLevel next) {
+    return new RingLevel(next, Math.max(version + 1, FIRST_CHOSEN));
+  }
+
+  public boolean isChosen() {
+    return version >= FIRST_CHOSEN;
+  }
+
   /** The next version, with another level. */
   public RingLevel changed(NodeLevel next) {
     return new RingLevel(next, version + 1);

@@ -13,9 +13,17 @@ import java.util.Optional;
  * @param expiry of the certificate
  * @param encryptedPeers the peers to which the node sends only TLS
  * @param peers the other members of its ring
+ * @param keys empty with an own CA
+ * @param isClosed whether its settings forbid lower levels
  */
 public record TlsReport(
-    RingLevel level, String certificate, Instant expiry, int encryptedPeers, int peers) {
+    RingLevel level,
+    String certificate,
+    Instant expiry,
+    int encryptedPeers,
+    int peers,
+    Optional<TlsStatus.Keys> keys,
+    boolean isClosed) {
 
   /** The report that another node has sent; empty if its level or expiry is invalid. */
   public static Optional<TlsReport> of(TlsStatus sent) {
@@ -23,7 +31,16 @@ public record TlsReport(
       Instant expiry = Instant.parse(sent.certificate().expires());
       String name = sent.certificate().name();
       return RingLevel.parse(sent.level() + " " + sent.version())
-          .map(level -> new TlsReport(level, name, expiry, sent.encryptedPeers(), sent.peers()));
+          .map(
+              level ->
+                  new TlsReport(
+                      level,
+                      name,
+                      expiry,
+                      sent.encryptedPeers(),
+                      sent.peers(),
+                      sent.ringKeys(),
+                      sent.closed().orElse(false)));
     } catch (DateTimeParseException e) {
       return Optional.empty();
     }
@@ -36,6 +53,8 @@ public record TlsReport(
         Long.toString(level.version()),
         new TlsStatus.Certificate(certificate, expiry.toString()),
         encryptedPeers,
-        peers);
+        peers,
+        keys,
+        Optional.of(isClosed));
   }
 }

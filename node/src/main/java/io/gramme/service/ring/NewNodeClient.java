@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * The client for nodes that have no ring. The front end implements it. Thread-safe. The stages
- * complete within about two seconds, never exceptionally.
+ * complete within 30 s, never exceptionally.
  */
 public interface NewNodeClient extends CertificateProblems {
 

@@ -68,6 +68,9 @@ public interface Access {
   /** What applies at this node now. */
   AccessCatalog catalog();
 
+  /** Whether other machines reach this node, and need no user. */
+  boolean isOpen();
+
   /** Whether this node may lack changes that most members have made without it. */
   boolean isBehind();
 
@@ -83,7 +86,7 @@ public interface Access {
    */
   CompletionStage<Identification> identify(String name, String secret, InetAddress address);
 
-  /** Finds the user whose name is in a valid client certificate. */
+  /** Finds the user, or the operator, whose name is in a valid client certificate. */
   Identification certified(String name, InetAddress address);
 
   /** All users with their grants. */

@@ -2,7 +2,6 @@ package io.gramme.service.security;
 
 import io.gramme.cluster.access.NodeLevel;
 import io.gramme.core.model.NodeId;
-import io.gramme.documents.overview.Installation;
 import io.gramme.service.AdminResult;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,9 +17,7 @@ public interface NodeLevels {
   NodeLevels WITHOUT_CERTIFICATE =
       new NodeLevels() {
         private static final String REASON =
-            "this node has no certificate: "
-                + Installation.PROGRAM
-                + " cert ca, then set gramme.tls.dir";
+            "this node has no certificate: give all nodes one gramme.tls.ring-key-file";
 
         @Override
         public NodeLevel level() {
@@ -41,6 +38,14 @@ public interface NodeLevels {
         @Override
         public CompletionStage<AdminResult> change(NodeLevel next) {
           return CompletableFuture.completedStage(AdminResult.refused(REASON));
+        }
+
+        @Override
+        public void raise() {}
+
+        @Override
+        public List<String> reasonsAgainstLowering() {
+          return List.of();
         }
       };
 
@@ -64,4 +69,10 @@ public interface NodeLevels {
    * the new level.
    */
   CompletionStage<AdminResult> change(NodeLevel next);
+
+  /** Takes the next step up if the ring is ready for it. Call it at regular intervals. */
+  void raise();
+
+  /** The members whose settings forbid a lower level of any kind, each in a sentence. */
+  List<String> reasonsAgainstLowering();
 }

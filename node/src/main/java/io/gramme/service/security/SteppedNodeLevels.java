@@ -23,14 +23,16 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Changes the level of the connections between nodes. The other members adopt it when they probe
- * this node. It decides by their last reports, which are at most 15 s old. For an unreachable
- * member, it decides by the features in the ring state.
+ * Changes the level of the connections between nodes. It rises by itself when all members have
+ * certificates, unless an operator has chosen one. The other members adopt it when they probe this
+ * node. It decides by their last reports, which are at most 15 s old. For an unreachable member, it
+ * decides by the features in the ring state.
  */
 public final class SteppedNodeLevels implements NodeLevels {
 
   private static final Duration PAUSE = Duration.ofMillis(250);
   private static final int MAX_CHECKS = 60;
+  private static final String NOT_OPEN = " lacks gramme.open = true, which lower levels need";
 
   private final NodeId self;
   private final NodeView view;
@@ -68,9 +70,32 @@ public final class SteppedNodeLevels implements NodeLevels {
     List<String> reasons = reasonsAgainst(next);
     if (!reasons.isEmpty())
       return CompletableFuture.completedStage(new AdminResult.Refused(reasons));
-    RingLevel changed = tls.level().changed(next);
+    RingLevel changed = tls.level().chosen(next);
     tls.adopt(changed);
     return awaitMembers(changed, MAX_CHECKS);
+  }
+
+  /** Members that do this at the same time arrive at the same version. */
+  @Override
+  public void raise() {
+    RingLevel now = tls.level();
+    if (now.level() == NodeLevel.REQUIRE || !view.membershipStatus().mayServe()) return;
+    if (now.isChosen() && !view.exposure().isClosed()) return;
+    NodeLevel next = NodeLevel.values()[now.level().ordinal() + 1];
+    if (reasonsAgainst(next).isEmpty()) tls.adopt(now.changed(next));
+  }
+
+  @Override
+  public List<String> reasonsAgainstLowering() {
+    List<String> reasons = new ArrayList<>();
+    if (view.exposure().isClosed()) reasons.add(self + NOT_OPEN);
+    for (NodeId member : others()) {
+      Optional<TlsReport> report = tls.report(member);
+      if (report.filter(TlsReport::isClosed).isPresent()) reasons.add(member + NOT_OPEN);
+      else if (view.exposure().isExposed() && !view.peers().isReachable(member))
+        reasons.add(member + " is unreachable, and not known to have gramme.open = true");
+    }
+    return reasons;
   }
 
   private List<String> reasonsAgainst(NodeLevel next) {
@@ -79,10 +104,11 @@ public final class SteppedNodeLevels implements NodeLevels {
       return List.of(
           "only a node without a certificate has level off: at level accept, remove gramme.tls.dir"
               + " from one node after the other, and restart it");
-    if (Math.abs(next.compareTo(now)) != 1)
+    if (Math.abs(next.compareTo(now)) > 1)
       return List.of(
           "the level is " + now.text() + ", and it changes by one step: accept, speak, require");
-    if (next.compareTo(now) < 0) return List.of();
+    if (next == now) return List.of();
+    if (next.compareTo(now) < 0) return reasonsAgainstLowering();
     Function<TlsReport, Optional<String>> isReady =
         next == NodeLevel.REQUIRE ? this::plainPeers : report -> Optional.empty();
     return Stream.concat(

@@ -110,6 +110,9 @@ public final class NodeAdmin implements Admin {
       if (!view.isSettled()) reasons.add("the node is looking for the other members of the ring");
     }
     List<String> warnings = warnings();
+    if (view.isClosedInOpenRing())
+      warnings.add(
+          "The ring is open, but this node rejects clients without a user. Set gramme.open = true, and restart it.");
     // A certificate that the peers reject can be the cause of the other reasons.
     view.tls()
         .flatMap(tls -> tls.fault().map(tls.certificates()::withoutFolder))

@@ -104,7 +104,7 @@ class CertificatesTest {
   void decryptsKeyOnlyOnce() throws GeneralSecurityException {
     CertificateFiles files = CertificateFiles.read(CertificatePaths.in(folder));
     X509KeyManager keys =
-        NodeCertificate.keyManager(files.key(), files.certificates(files.paths().certificate()));
+        new KeyWithChain(files.key(), files.certificates(files.paths().certificate())).manager();
     assertThat(keys.getPrivateKey(keys.chooseServerAlias("EC", null, null)))
         .isNotNull()
         .isSameAs(keys.getPrivateKey(keys.chooseServerAlias("EC", null, null)));

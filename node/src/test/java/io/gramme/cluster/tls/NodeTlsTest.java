@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -65,7 +66,7 @@ class NodeTlsTest {
 
   @BeforeEach
   void open() {
-    tls = new NodeTls(ann, data);
+    tls = new NodeTls(ann, data, false);
   }
 
   /** A ring of ann and bob. */
@@ -96,7 +97,8 @@ class NodeTlsTest {
   }
 
   private static NodeSelf self(String id, RingLevel level) {
-    TlsReport report = new TlsReport(level, "gramme:node:" + id, Instant.now(), 0, 1);
+    TlsReport report =
+        new TlsReport(level, "gramme:node:" + id, Instant.now(), 0, 1, Optional.empty(), false);
     return Documents.read(
         Documents.tree(Map.of("id", id, "tls", report.document())), NodeSelf.class);
   }
@@ -125,7 +127,7 @@ class NodeTlsTest {
     SSLContext user = SSLContext.getInstance("TLS");
     user.init(
         new KeyManager[] {
-          NodeCertificate.keyManager(files.key(), files.certificates(files.paths().certificate()))
+          new KeyWithChain(files.key(), files.certificates(files.paths().certificate())).manager()
         },
         new TrustManager[] {new PeerTrust(files, untrusted -> {})},
         null);
@@ -152,7 +154,7 @@ class NodeTlsTest {
         Certificates friend =
             new Certificates(
                 CertificatePaths.in(other.issue(issued.resolve("b"), "gramme:node:bob")));
-        NodeTls own = new NodeTls(foreign, data)) {
+        NodeTls own = new NodeTls(foreign, data, false)) {
       own.begin(ANN, RING);
       assertThatThrownBy(() -> Handshake.between(foreign.context(), cat.context()));
       assertThat(own.fault()).as("cat is no member").isEmpty();
@@ -167,7 +169,7 @@ class NodeTlsTest {
     }
     Files.writeString(files.resolve("ca.pem"), other.certificate() + authority.certificate());
     try (Certificates trusting = new Certificates(CertificatePaths.in(files));
-        NodeTls own = new NodeTls(trusting, data)) {
+        NodeTls own = new NodeTls(trusting, data, false)) {
       assertThatThrownBy(() -> Handshake.between(trusting.context(), bob.context()));
       assertThat(own.fault()).get().asString().contains("gramme:node:bob does not have its CA");
     }
@@ -179,7 +181,7 @@ class NodeTlsTest {
     tls.receive(sessionWith(bob), self("bob"));
     assertThat(tls.level()).isEqualTo(NEWER);
     assertThat(tls.report(BOB)).isPresent();
-    assertThat(new LevelFile(data).read()).isEqualTo(NEWER);
+    assertThat(new RingLevelFile(data).read()).isEqualTo(NEWER);
   }
 
   @Test

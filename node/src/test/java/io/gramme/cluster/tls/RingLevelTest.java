@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,9 +30,9 @@ class RingLevelTest {
 
   @Test
   void newNodeEncryptsAndMembersIgnoreItsLevel() throws IOException {
-    RingLevel created = new LevelFile(root).read();
+    RingLevel created = new RingLevelFile(root).read();
     Files.createDirectory(root.resolve("journal"));
-    RingLevel ofMember = new LevelFile(root).read();
+    RingLevel ofMember = new RingLevelFile(root).read();
     assertThat(created.level()).isEqualTo(NodeLevel.SPEAK);
     assertThat(ofMember.level()).isEqualTo(NodeLevel.ACCEPT);
     assertThat(ofMember).isGreaterThan(created);
@@ -39,24 +40,37 @@ class RingLevelTest {
 
   @Test
   void fileContainsStoredLevel() {
-    new LevelFile(root).write(SPEAK);
-    assertThat(new LevelFile(root).read()).isEqualTo(SPEAK);
+    new RingLevelFile(root).write(SPEAK);
+    assertThat(new RingLevelFile(root).read()).isEqualTo(SPEAK);
   }
 
   @Test
   void encryptsWhenFileIsDamaged() throws IOException {
     Files.writeString(root.resolve("tls-level"), "spea");
-    assertThat(new LevelFile(root).read().level()).isEqualTo(NodeLevel.SPEAK);
+    assertThat(new RingLevelFile(root).read().level()).isEqualTo(NodeLevel.SPEAK);
   }
 
   @Test
   void reportIsReadAsWritten() {
     TlsReport report =
-        new TlsReport(SPEAK, "gramme:node:ann", Instant.parse("2027-12-23T10:00:00Z"), 1, 2);
+        new TlsReport(
+            SPEAK,
+            "gramme:node:ann",
+            Instant.parse("2027-12-23T10:00:00Z"),
+            1,
+            2,
+            Optional.empty(),
+            false);
     assertThat(TlsReport.of(report.document())).contains(report);
     TlsStatus.Certificate valid = report.document().certificate();
-    assertThat(TlsReport.of(new TlsStatus("loud", "1", valid, 1, 2))).isEmpty();
+    assertThat(
+            TlsReport.of(
+                new TlsStatus("loud", "1", valid, 1, 2, Optional.empty(), Optional.empty())))
+        .isEmpty();
     TlsStatus.Certificate invalid = new TlsStatus.Certificate(valid.name(), "soon");
-    assertThat(TlsReport.of(new TlsStatus("speak", "1", invalid, 1, 2))).isEmpty();
+    assertThat(
+            TlsReport.of(
+                new TlsStatus("speak", "1", invalid, 1, 2, Optional.empty(), Optional.empty())))
+        .isEmpty();
   }
 }

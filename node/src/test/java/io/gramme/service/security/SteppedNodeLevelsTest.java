@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -70,7 +71,7 @@ class SteppedNodeLevelsTest {
 
   @BeforeEach
   void begin() {
-    tls = new NodeTls(ann, data);
+    tls = new NodeTls(ann, data, false);
     tls.begin(
         ANN,
         new NodeTls.Membership() {
@@ -97,7 +98,14 @@ class SteppedNodeLevelsTest {
 
   private void report(RingLevel level, int encryptedPeers) {
     TlsReport report =
-        new TlsReport(level, "gramme:node:bob", Instant.now().plusSeconds(9), encryptedPeers, 1);
+        new TlsReport(
+            level,
+            "gramme:node:bob",
+            Instant.now().plusSeconds(9),
+            encryptedPeers,
+            1,
+            Optional.empty(),
+            false);
     tls.receive(
         TestAuthority.session(ann, bob),
         Documents.read(

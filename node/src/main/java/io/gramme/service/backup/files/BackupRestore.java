@@ -1,8 +1,14 @@
 package io.gramme.service.backup.files;
 
+import io.gramme.cluster.access.AccessCatalog;
+import io.gramme.cluster.access.LevelFile;
 import io.gramme.cluster.ringstate.RingState;
+import io.gramme.cluster.tls.RingLevelFile;
 import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.model.Feature;
+import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
+import io.gramme.core.ring.Ring;
 import io.gramme.service.backup.files.BackupManifest.Entry;
 import io.gramme.storage.BootId;
 import io.gramme.storage.DirectoryMarks;
@@ -30,6 +36,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -90,6 +97,7 @@ public record BackupRestore(Path manifest, Path root, Extent extent, boolean isF
         var marks =
             DirectoryMarks.ofStopped(root, newIdentity(backup, now, randomness), randomness);
         marks.apply(Loss.RESTORE, DirectoryMarks.RESTORED + backup.name());
+        keepLevels(backup);
         if (extent == Extent.WHOLE_RING) beginHistory(backup, now, randomness);
         else continueHistory(backup);
         Path hints = root.resolve("hints");
@@ -108,6 +116,25 @@ public record BackupRestore(Path manifest, Path root, Extent extent, boolean isF
       return backup;
     } catch (IOException e) {
       throw new StorageFailedException("restoring " + root + ": " + FileOwner.explain(e, root), e);
+    }
+  }
+
+  /**
+   * A node needs its levels before it reads its journal. A ring whose members all have certificates
+   * requires them of its peers.
+   */
+  private void keepLevels(BackupManifest backup) throws IOException {
+    try {
+      BackupJournal journal = BackupJournal.read(root);
+      AccessCatalog catalog = journal.access().catalog();
+      if (catalog.levelsVersion() > 0) LevelFile.in(root).write(catalog);
+      Set<NodeId> members = journal.state().ring().map(Ring::participants).orElse(Set.of());
+      boolean haveCertificates =
+          !members.isEmpty()
+              && journal.state().support().lacking(Feature.TLS, members, false).isEmpty();
+      if (haveCertificates || catalog.levels().isEnforced()) new RingLevelFile(root).writeStrict();
+    } catch (MalformedBytesException e) {
+      throw BackupCheck.refusal(backup, List.of(e.getMessage()));
     }
   }
 

@@ -13,9 +13,10 @@ import org.slf4j.LoggerFactory;
  *
  * @param root the data directory
  */
-record LevelFile(Path root) {
+public record RingLevelFile(Path root) {
 
-  private static final Logger LOG = LoggerFactory.getLogger(LevelFile.class);
+  private static final Logger LOG = LoggerFactory.getLogger(RingLevelFile.class);
+  private static final RingLevel NEW = new RingLevel(NodeLevel.SPEAK, 0);
 
   /**
    * Reads the level. Without a file, a node that has run before is a member that has received its
@@ -30,12 +31,31 @@ record LevelFile(Path root) {
             .orElseThrow(() -> new IOException("\"" + text.trim() + "\" is not a level"));
       } catch (IOException e) {
         LOG.error("{} is unreadable; the node encrypts and asks its peers for the level", this, e);
-        return new RingLevel(NodeLevel.SPEAK, 0);
+        return NEW;
       }
     }
     boolean hasRun = Files.exists(root.resolve("journal"));
     // Members do not adopt the level of a node that joins.
-    return hasRun ? new RingLevel(NodeLevel.ACCEPT, 1) : new RingLevel(NodeLevel.SPEAK, 0);
+    return hasRun ? new RingLevel(NodeLevel.ACCEPT, 1) : NEW;
+  }
+
+  /** Whether the file has {@link RingLevel#STRICT}. */
+  public boolean isStrict() {
+    return file().exists() && read().equals(RingLevel.STRICT);
+  }
+
+  /** Stores {@link RingLevel#STRICT}. */
+  public void writeStrict() throws IOException {
+    file().replace(RingLevel.STRICT + "\n");
+  }
+
+  public boolean exists() {
+    return file().exists();
+  }
+
+  /** Stores the level of a new node that may be open. */
+  public void resetToNew() throws IOException {
+    file().replace(NEW + "\n");
   }
 
   /** Stores the level. If that fails, the node still applies it until it stops. */
