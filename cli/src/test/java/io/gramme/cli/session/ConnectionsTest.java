@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.gramme.cli.security.CertificateAuthority;
 import io.gramme.cli.terminal.PemFile;
+import io.gramme.cluster.tls.CertificatePaths;
 import io.gramme.cluster.tls.CertificateSubject;
 import io.gramme.storage.journal.PartialMark;
 import java.io.IOException;
@@ -112,9 +113,7 @@ class ConnectionsTest {
   private LocalNode local(String address) {
     return new LocalNode(
         address,
-        Optional.of(
-            new LocalNode.PublicFiles(
-                folderOf("ann").resolve("node.pem"), folderOf("ann").resolve("ca.pem"))),
+        Optional.of(CertificatePaths.in(folderOf("ann"))),
         Optional.of(run.resolve("data")));
   }
 
