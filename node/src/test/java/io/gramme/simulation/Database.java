@@ -94,6 +94,11 @@ final class Database {
     return !owedRepairs.isEmpty();
   }
 
+  /** After a failed sync, the engine still has all records. Only the next start can lack some. */
+  boolean owesRepairOfThisStart() {
+    return owedRepairs.stream().anyMatch(start -> start <= machine.startCount());
+  }
+
   AntiEntropy.RepairLog repairLog() {
     return new AntiEntropy.RepairLog(
         () -> List.copyOf(owedRepairs), start -> owedRepairs.remove((Integer) start));

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** What outlives a process: the data directory, the clock and the address. */
 public final class Machine {
@@ -187,6 +188,14 @@ public final class Machine {
         || disk.has(EntryKind.PENDING_REPAIR)
             && process.filter(it -> it.hints.hasRepaired()).isEmpty()
         || process.filter(it -> it.hints.disk.isBusy()).isPresent();
+  }
+
+  /** Whether it is a replica that has started with a possible loss, and not compared its data. */
+  public boolean owesFullRepair() {
+    return isParticipant()
+        && directory.records.owesRepairOfThisStart()
+        && IntStream.range(0, ring().partitions())
+            .anyMatch(partition -> ring().rank(partition, id) < ring().version().replicas());
   }
 
   /** The versions of all hints for a key. */

@@ -168,10 +168,11 @@ public final class NodeTls implements AutoCloseable {
   /** Applies a level if it is newer, and stores it. */
   public synchronized void adopt(RingLevel other) {
     if (other.compareTo(level) <= 0) return;
-    LOG.info(
-        "The level of connections between nodes changes from {} to {}",
-        level.level().text(),
-        other.level().text());
+    if (other.level() != level.level())
+      LOG.info(
+          "The level of connections between nodes changes from {} to {}",
+          level.level().text(),
+          other.level().text());
     level = other;
     file.write(other);
   }

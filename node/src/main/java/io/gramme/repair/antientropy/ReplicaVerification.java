@@ -47,8 +47,10 @@ final class ReplicaVerification {
    * @return whether the results have changed
    */
   boolean checkAll() {
-    boolean hasChanged = false;
-    for (int partition : scheduler.primaryPartitions()) hasChanged |= checkPartition(partition);
+    SortedSet<Integer> primaries = scheduler.primaryPartitions();
+    // No session compares a partition that this node has given away.
+    boolean hasChanged = unverified.retainAll(primaries);
+    for (int partition : primaries) hasChanged |= checkPartition(partition);
     return completeRepairs() || hasChanged;
   }
 
@@ -58,7 +60,7 @@ final class ReplicaVerification {
    * @return whether the results have changed
    */
   boolean check(int partition) {
-    boolean hasChanged = checkPartition(partition);
+    boolean hasChanged = scheduler.isPrimary(partition) && checkPartition(partition);
     return completeRepairs() || hasChanged;
   }
 

@@ -224,7 +224,7 @@ public final class SessionScheduler {
    *     if this node is not a primary
    */
   public boolean onUnverified(int partition, int lossCount) {
-    if (!primaries.containsKey(partition)) return false;
+    if (!isPrimary(partition)) return false;
     Loss loss = losses.get(partition);
     if (loss == null || loss.lossCount() != lossCount) {
       loss =
@@ -293,6 +293,11 @@ public final class SessionScheduler {
   /** The partitions of which this node is a primary, for the largest replica count in use. */
   public SortedSet<Integer> primaryPartitions() {
     return new TreeSet<>(primaries.keySet());
+  }
+
+  /** Whether the partition is one of {@link #primaryPartitions}. */
+  boolean isPrimary(int partition) {
+    return primaries.containsKey(partition);
   }
 
   /** The number of running sessions. */

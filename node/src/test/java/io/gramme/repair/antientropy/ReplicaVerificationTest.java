@@ -4,12 +4,14 @@ import static io.gramme.repair.antientropy.SessionSchedulerTest.ring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
 import io.gramme.replica.vnode.VerifiedReplicas;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ReplicaVerificationTest {
@@ -43,5 +45,29 @@ class ReplicaVerificationTest {
 
     assertThat(verification.unverified()).isEmpty();
     assertThat(pending).isEmpty();
+  }
+
+  @Test
+  void forgetsUnverifiedPartitionThatNodeHasGivenAway() {
+    Ring larger = ring(2, "ann", "bob", "cat", "dan");
+    int given =
+        IntStream.range(0, larger.partitions())
+            .filter(partition -> larger.rank(partition, new NodeId("ann")) >= 2)
+            .findFirst()
+            .orElseThrow();
+    scheduler.onRing(ring(2, "ann", "bob"), 0, random);
+    pending.add(1);
+    verified.markUnverified(given);
+    verification.checkAll();
+    assertThat(verification.unverified()).containsExactly(given);
+
+    scheduler.onRing(larger, 0, random);
+    assertThat(verification.checkAll()).isTrue();
+    // A session of the earlier ring ends.
+    verification.check(given);
+
+    assertThat(verification.unverified()).isEmpty();
+    assertThat(pending).isEmpty();
+    assertThat(verified.isVerified(given)).as("for the day on which it returns").isFalse();
   }
 }

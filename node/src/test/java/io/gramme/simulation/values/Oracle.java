@@ -212,7 +212,7 @@ final class Oracle {
             "a hint of " + machine.id + " at the reap", machine.hinted(item.key()));
   }
 
-  /** Whether all replicas are equal and no hints, range repairs or tombstones are left. */
+  /** Whether all replicas are equal and no hints, pending repairs or tombstones are left. */
   boolean isConverged() {
     return world.members.areSettled()
         && withHints().isEmpty()
@@ -223,7 +223,7 @@ final class Oracle {
 
   private List<NodeId> withHints() {
     return world.members.inService().stream()
-        .filter(Machine::hasPendingHints)
+        .filter(it -> it.hasPendingHints() || it.owesFullRepair())
         .map(it -> it.id)
         .toList();
   }
@@ -260,7 +260,7 @@ final class Oracle {
       throw new ViolationException("I4: at the end the ring has not settled");
     if (!withHints().isEmpty())
       throw new ViolationException(
-          "I4: at the end " + withHints() + " have hints or range repairs");
+          "I4: at the end " + withHints() + " have hints or pending repairs");
     histories.forEach(this::checkEnd);
   }
 
