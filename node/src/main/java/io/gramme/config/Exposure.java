@@ -55,7 +55,7 @@ public record Exposure(List<Host> hosts, boolean isExposed, boolean isClosed) {
   }
 
   /** Other machines can also reach a host that is looked up later. */
-  private static boolean isLoopback(Host host) {
+  public static boolean isLoopback(Host host) {
     try {
       return InetAddress.getByName(host.text()).isLoopbackAddress();
     } catch (UnknownHostException e) {

@@ -36,6 +36,8 @@ public final class OverviewCommands {
           "--accept-failures",
           "Accept failed requests in buckets whose quorums always need this node.");
 
+  private static final Option OPEN =
+      Option.flag("--open", "The new version gets gramme.open, so that an open ring stays open.");
   private static final String OVERVIEW = "/admin/overview";
 
   /** The headline and the problems of an overview, which {@code status} adds for one node. */
@@ -74,9 +76,12 @@ public final class OverviewCommands {
                 "--node h2:8098 upgrade-check",
                 List.of(),
                 (session, parsed) ->
-                    upgradeCheck(session.brief(), parsed.has(ACCEPT_FAILURES.name())),
+                    upgradeCheck(
+                        session.brief(),
+                        parsed.has(ACCEPT_FAILURES.name()),
+                        parsed.has(OPEN.name())),
                 new StopFormatter())
-            .with(ACCEPT_FAILURES));
+            .with(ACCEPT_FAILURES, OPEN));
   }
 
   private static NodeResponse status(NodeSession session, ParsedArguments parsed)
@@ -114,7 +119,7 @@ public final class OverviewCommands {
   }
 
   /** Members of an earlier version send no report, so this command asks them for their hints. */
-  static NodeResponse upgradeCheck(NodeSession session, boolean acceptsFailures)
+  static NodeResponse upgradeCheck(NodeSession session, boolean acceptsFailures, boolean staysOpen)
       throws NodeUnreachableException {
     NodeResponse response = overview(session);
     if (!response.isDone()) return response;
@@ -126,6 +131,12 @@ public final class OverviewCommands {
     for (MemberOverview member : overview.members())
       if (member.isUpWithoutReport() && !hasNoHints(new NodeSession(ring, member.http())))
         verdict = verdict.withReason(member.id() + " stores hints, or does not show them.");
+    if (!staysOpen)
+      verdict =
+          new OpenRingCheck(session, overview)
+              .reasonAgainstStop()
+              .map(verdict::withReason)
+              .orElse(verdict);
     return NodeResponse.of(Documents.tree(verdict)).with("node", overview.asked());
   }
 

@@ -42,7 +42,7 @@ record UpdateCheck(
       NodeResponse response = node.get("/health/may-stop");
       // Released versions lack the route.
       if (response.status() == HttpStatus.SC_NOT_FOUND)
-        response = OverviewCommands.upgradeCheck(node, true);
+        response = OverviewCommands.upgradeCheck(node, true, true);
       if (response.isDone() && response.tree().path("can_stop").asBoolean(true))
         return Optional.empty();
       List<String> reasons =

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.cli.CommandRunner;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OverviewCommandsTest {
 
@@ -112,6 +114,29 @@ class OverviewCommandsTest {
         "", ",'asked':'n1','stop_check':{'can_stop':true,'reasons':[],'warnings':['Some fail.']}");
     assertThat(runner.run("upgrade-check")).isZero();
     assertThat(runner.out()).isEqualTo("You can stop n1 now.\nWarning: Some fail.\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0.6.0, 10.0.0.11, off,     1",
+    "0.6.0, 10.0.0.11, watch,   1",
+    "0.6.0, 10.0.0.11, enforce, 0",
+    "0.6.0, 127.0.0.1, off,     0",
+    "0.6.0, [::1],     off,     0",
+    "0.7.0, 10.0.0.11, off,     0"
+  })
+  void upgradeCheckStopsOpenRingOfReleaseOnNetwork(
+      String version, String host, String access, int exit) {
+    String node = host + ":8098";
+    String tree =
+        "{'asked':'n1','stop_check':{'can_stop':true},'members':[{'id':'n1','http':'%s','state':'up','answered':true,'version':'%s'}]}"
+            .formatted(node, version);
+    runner.nodes.respond("GET " + node + "/admin/overview", 200, tree.replace('\'', '"'));
+    runner.nodes.respond("GET " + node + "/admin/security", 200, "{\"access\":\"" + access + "\"}");
+
+    assertThat(runner.run("upgrade-check", "--node", node)).isEqualTo(exit);
+    assertThat(runner.out().contains("GRAMME_OPEN=true")).isEqualTo(exit == 1);
+    assertThat(runner.run("upgrade-check", "--node", node, "--open")).isZero();
   }
 
   @Test

@@ -27,6 +27,7 @@ import java.util.Optional;
  * @param refilledMillis the end of its repair after that; 0 until then
  * @param keptOutdatedMillis the time at which it last kept data that is older than a reaped delete
  * @param certificateFault the reason why others reject its certificate; empty if there is none
+ * @param isOpen whether it serves other machines without a user
  * @param failures empty if no request failed in the last minute
  * @param writeFault empty while its disk stores records
  * @param hintWriteFault empty while its disk stores hints
@@ -60,6 +61,7 @@ public record MemberReport(
     @JsonInclude(Include.NON_DEFAULT) long keptOutdatedMillis,
     long damagedTableSinceMillis,
     String certificateFault,
+    @JsonInclude(Include.NON_DEFAULT) boolean isOpen,
     Installation installation,
     RequestHistory history,
     LatencyTarget latency,
@@ -98,6 +100,7 @@ public record MemberReport(
           0,
           0,
           "",
+          false,
           Installation.DEFAULT,
           RequestHistory.NONE,
           new LatencyTarget(0, "", ""),
@@ -148,6 +151,7 @@ public record MemberReport(
         keptOutdatedMillis,
         damagedTableSinceMillis,
         certificateFault,
+        isOpen,
         installation,
         history,
         latency,

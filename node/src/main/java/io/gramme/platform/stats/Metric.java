@@ -132,6 +132,7 @@ public enum Metric {
 
   CERTIFICATE_EXPIRES_SECONDS(
       Kind.GAUGE, "Time until the certificate of the node expires; below 0 after that."),
+  OPEN(Kind.GAUGE, "1 while the node serves other machines without a user, else 0."),
 
   BUILD(Kind.INFO, "version", "Version of the program."),
   READY(Kind.GAUGE, "1 while the node is ready, else 0."),

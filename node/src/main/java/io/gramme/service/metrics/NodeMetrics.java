@@ -104,6 +104,7 @@ public final class NodeMetrics implements MetricSource {
     all.addAll(lateMembers());
     all.addAll(clock(view.time()));
     view.tls().ifPresent(tls -> all.add(expiry(tls.certificates())));
+    all.add(MetricSample.of(Metric.OPEN, view.isOpen() ? 1 : 0));
     view.reports().newestBackup().ifPresent(begin -> all.add(backupAge(begin)));
     all.addAll(ProcessMetrics.OWN.now());
     all.add(new MetricSample(Metric.BUILD, BuildVersion.OURS.number(), 1));

@@ -253,6 +253,7 @@ public final class NodeReport {
         keptOutdatedMillis,
         conditions.since(DAMAGED_TABLE),
         view.tls().flatMap(NodeTls::fault).orElse(""),
+        view.isOpen(),
         sources.installation(),
         sources.clients().history(),
         sources.clients().latency(nanos),

@@ -39,6 +39,7 @@ public record Findings(ClusterState cluster) {
     found.addAll(new ExperienceFindings(cluster).problems());
     new BlockedTransfers(cluster, ring).problem().ifPresent(found::add);
     new RedisFindings(cluster).problem().ifPresent(found::add);
+    new OpenRingFindings(cluster).problem().ifPresent(found::add);
     addFailingTransfers(found);
     addBackups(found);
     addPause(found);
