@@ -12,16 +12,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Passes requests to the {@link AccessCheck}, and turns its refusals into responses. Status and
- * text are those of Riak: 426 for a plain connection, 401 for missing or wrong credentials, 403 for
- * a missing permission. Thread-safe.
+ * Passes requests to the {@link AccessCheck}, and turns its refusals into responses. The statuses
+ * are those of Riak, whose clients read no text: 426 for a plain connection, 401 for missing or
+ * wrong credentials, 403 for a missing permission. Thread-safe.
  */
 public record RequestCheck(AccessCheck access) {
 
   private static final String CHALLENGE = "WWW-Authenticate";
   private static final String REALM = "Basic realm=\"Riak\"";
   private static final String TRY_HTTPS =
-      "Security is enabled and Riak does not accept credentials over HTTP. Try HTTPS instead.";
+      "Security is enabled and Gramme does not accept credentials over HTTP. Try HTTPS instead.";
 
   /**
    * The result of a check.

@@ -141,7 +141,7 @@ class RequestCheckTest {
     assertThat(plain.status()).isEqualTo(426);
     assertThat(plain.body().text())
         .isEqualTo(
-            "Security is enabled and Riak does not accept credentials over HTTP. Try HTTPS"
+            "Security is enabled and Gramme does not accept credentials over HTTP. Try HTTPS"
                 + " instead.");
     Response unknown = refusal(Senders.request("GET", KEY)).orElseThrow();
     assertThat(unknown.status()).isEqualTo(401);
