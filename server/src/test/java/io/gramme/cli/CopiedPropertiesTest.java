@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -30,6 +31,9 @@ class CopiedPropertiesTest {
   static void start() throws Exception {
     source = LocalRing.create(folder.resolve("source"), 2, 4);
     source.createType("shop", "'gramme_changes':true");
+    // The first such type makes the ring create gramme-expiry, which the copy also contains.
+    for (String type : List.of("carts", "visits"))
+      source.createType(type, "'datatype':'map','gramme_expires_in':60,'gramme_changes':true");
     source.configure(ORDERS, "'gramme_expires_in':0,'pw':2");
     source.change(put(ORDERS + "/keys/k", "1"));
     source.change(put(ORDERS + "/keys/short", "1").with("X-Gramme-Expires-In", "1"));
@@ -74,7 +78,7 @@ class CopiedPropertiesTest {
         assertThat(run.exit()).as("%s", run).isZero();
         output.append(run.out()).append(run.err());
       }
-      assertThat(output).contains("Warning: writes fail", "pw=2");
+      assertThat(output).contains("Warning: writes fail", "pw=2").doesNotContain("cannot create");
       if (commands.contains("BACKUPS")) assertThat(output).contains("left out as expired: 1.");
       target.configure("/types/shop", "'gramme_expires_in':60,'notfound_ok':false");
       JsonNode properties = target.read(ORDERS + "/props").required("props");

@@ -10,6 +10,7 @@ import io.gramme.cluster.buckets.PropertyComparison;
 import io.gramme.cluster.buckets.PropertyComparison.Conflict;
 import io.gramme.cluster.buckets.PropertyComparison.Side;
 import io.gramme.core.model.Bucket;
+import io.gramme.service.data.MarkedFeature;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -164,7 +165,9 @@ final class PropertyRestore {
   private Result change(BucketsWithKeys buckets) {
     List<String> created = new ArrayList<>();
     Set<Scope> changed = new HashSet<>();
-    for (String type : backup.types()) {
+    // The ring creates a marking type by itself at the first change that needs it.
+    Comparator<String> marksFirst = Comparator.comparing(it -> !MarkedFeature.isMarkingType(it));
+    for (String type : backup.types().stream().sorted(marksFirst).toList()) {
       if (!existingTypes.containsKey(type)) {
         ring.create(Scope.ofType(type), comparisonOf(type).creation(keptOf(type)));
         created.add(type);

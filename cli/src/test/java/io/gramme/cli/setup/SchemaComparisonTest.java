@@ -97,4 +97,15 @@ class SchemaComparisonTest {
         .singleElement()
         .matches(SchemaComparison.Objection::isContradiction);
   }
+
+  @Test
+  void createsMarkingTypeBeforeTypeThatMakesRingCreateIt() {
+    Map<String, Object> expiring = Map.of(BucketProperties.DATA_TYPE, "counter", EXPIRES_IN, 1);
+    Schema wanted =
+        new Schema(
+            Map.of(Scope.ofType("carts"), expiring, Scope.ofType("gramme-expiry"), expiring),
+            false);
+    assertThat(changes(wanted, new RingSchema(Map.of(), Map.of())).get(0))
+        .contains("gramme-expiry");
+  }
 }

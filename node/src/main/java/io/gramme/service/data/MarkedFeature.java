@@ -5,6 +5,7 @@ import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.Feature;
 import io.gramme.service.data.MarkedFeature.Obstacle.Kind;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +56,11 @@ public enum MarkedFeature {
   /** The type that exists once the ring uses the feature. No keys are stored in it. */
   public String markingType() {
     return markingType;
+  }
+
+  /** Whether a type has the name of a mark. */
+  public static boolean isMarkingType(String type) {
+    return Arrays.stream(values()).anyMatch(each -> each.markingType.equals(type));
   }
 
   /** Whether the ring has used the feature. */
