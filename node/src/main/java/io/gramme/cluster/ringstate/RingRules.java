@@ -63,11 +63,8 @@ record RingRules(NodeDescriptor self) {
       RingVersion first =
           RingVersion.first(
               descriptors.stream().map(NodeDescriptor::member).toList(), partitions, replicas);
-      // Two copies of an empty directory have the same id, but their start counts follow the clock.
-      List<String> starts =
-          descriptors.stream().map(it -> it.directoryId() + "@" + it.startCount()).toList();
       return new Accept(
-          RingDelta.about(RingIdentity.ofNew(first, starts)).with(first).with(addresses));
+          RingDelta.about(RingState.identityOfNew(first, addresses)).with(first).with(addresses));
     } catch (IllegalArgumentException e) {
       return Refuse.because(e.getMessage());
     }

@@ -67,6 +67,21 @@ public final class RingState {
     return versions.isEmpty();
   }
 
+  /** Two copies of an empty directory have the same id, but their start counts follow the clock. */
+  static RingIdentity identityOfNew(RingVersion first, AddressBook addresses) {
+    return RingIdentity.ofNew(
+        first,
+        first.members().stream()
+            .flatMap(member -> addresses.of(member.id()).stream())
+            .map(it -> it.directoryId() + "@" + it.startCount())
+            .toList());
+  }
+
+  /** Whether the ring has its first version, and no member has restarted since its creation. */
+  public boolean isAsCreated() {
+    return versions.size() == 1 && identity.equals(identityOfNew(versions.get(0), addresses));
+  }
+
   public RingIdentity identity() {
     return identity;
   }

@@ -91,7 +91,7 @@ public record MemberReport(
           Map.of(),
           LastBackup.NONE,
           CurrentImport.NONE,
-          new UnverifiedPartitions(0, List.of(), 0),
+          new UnverifiedPartitions(0, List.of(), 0, false),
           Optional.empty(),
           List.of(),
           0,

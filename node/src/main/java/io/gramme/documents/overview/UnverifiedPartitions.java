@@ -1,5 +1,7 @@
 package io.gramme.documents.overview;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -12,8 +14,13 @@ import java.util.stream.IntStream;
  * @param partitions how many they are
  * @param numbers which they are; empty from an earlier version
  * @param sinceMillis in milliseconds since 1970; 0 if there are none, or if the time is unknown
+ * @param isOfNewRing whether the member has founded its ring, and verifies them for the first time
  */
-public record UnverifiedPartitions(int partitions, List<Integer> numbers, long sinceMillis) {
+public record UnverifiedPartitions(
+    int partitions,
+    List<Integer> numbers,
+    long sinceMillis,
+    @JsonInclude(Include.NON_DEFAULT) boolean isOfNewRing) {
 
   /** Members verify their partitions automatically, usually within this time. */
   private static final Duration USUAL = Duration.ofHours(1);

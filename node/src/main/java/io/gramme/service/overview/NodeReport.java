@@ -1,5 +1,6 @@
 package io.gramme.service.overview;
 
+import io.gramme.cluster.ringstate.RingState;
 import io.gramme.cluster.tls.NodeTls;
 import io.gramme.config.NodeSettings.MemberSettings;
 import io.gramme.core.codec.PercentCode;
@@ -310,9 +311,24 @@ public final class NodeReport {
         .toList();
   }
 
+  /** After a lost disk, the state can still have the address of the earlier start. */
+  private boolean isEmptyFounder() {
+    RingState state = sources.view().state();
+    DataDirectory own = sources.directory();
+    return own.isEmptied()
+        && state.isAsCreated()
+        && state
+            .addresses()
+            .of(own.nodeId())
+            .filter(it -> it.startCount() == own.startCount())
+            .isPresent();
+  }
+
   private UnverifiedPartitions unverified() {
     List<Integer> numbers = List.copyOf(sources.view().antiEntropy().unverified());
-    return new UnverifiedPartitions(numbers.size(), numbers, conditions.since(UNVERIFIED));
+    boolean isOfNewRing = !numbers.isEmpty() && isEmptyFounder();
+    return new UnverifiedPartitions(
+        numbers.size(), numbers, conditions.since(UNVERIFIED), isOfNewRing);
   }
 
   private MissingVotes missingVotes(Set<Integer> partitions) {

@@ -77,6 +77,15 @@ class RingRulesTest {
   }
 
   @Test
+  void ringIsAsCreatedUntilMemberStartsAgain() {
+    List<NodeDescriptor> founders = List.of(descriptor(ANN, 5), descriptor(BOB, 1));
+    RingState created = merged(RingState.BLANK, RULES.create(RingState.BLANK, founders, 8, 2));
+    assertThat(created.isAsCreated()).isTrue();
+    assertThat(merged(created, RULES.withAddress(created, descriptor(BOB, 2))).isAsCreated())
+        .isFalse();
+  }
+
+  @Test
   void rejectsInvalidNewRing() {
     assertThat(refusal(RULES.create(RingState.BLANK, List.of(descriptor(BOB, 1)), 8, 2)))
         .contains("must contain node ann");

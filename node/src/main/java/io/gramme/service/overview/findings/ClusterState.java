@@ -1,6 +1,7 @@
 package io.gramme.service.overview.findings;
 
 import io.gramme.documents.overview.Move;
+import io.gramme.documents.overview.UnverifiedPartitions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -53,6 +54,21 @@ public record ClusterState(
   /** Whether it is still unknown if the responding node has a ring. */
   boolean isStarting() {
     return members.stream().anyMatch(member -> member.report().isReadingRing());
+  }
+
+  /**
+   * Whether the ring was just created, and its members only have to complete their first
+   * comparison. They have lost no data, and need no operator.
+   */
+  boolean isNewRing() {
+    List<UnverifiedPartitions> open =
+        members.stream()
+            .map(member -> member.report().unverified())
+            .filter(it -> it.partitions() > 0)
+            .toList();
+    return !open.isEmpty()
+        && serving() == members.size()
+        && open.stream().allMatch(it -> it.isOfNewRing() && !it.isOverdueAt(nowMillis));
   }
 
   /** The ids of the serving members that a serving member does not reach. */

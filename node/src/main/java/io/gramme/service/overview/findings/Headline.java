@@ -31,6 +31,9 @@ public record Headline(ClusterState cluster) {
     FailingRequests failing = ring.failing();
     if (!failing.isEmpty()) {
       boolean isCertain = failing.has(RequestFailure.READS) || failing.has(RequestFailure.WRITES);
+      if (!isCertain && cluster.isNewRing())
+        return " The new ring is starting: reads can fail until its members have compared their"
+            + " partitions once.";
       return " Requests for some keys "
           + (isCertain ? "fail" : "can fail")
           + (failing.hasDefaultBuckets() ? "." : " in " + failing.names() + ".");

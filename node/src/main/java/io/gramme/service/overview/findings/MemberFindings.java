@@ -200,7 +200,7 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
    * problem if it lasts, or if reads fail.
    */
   private void addUnverified(List<Problem> found, UnverifiedPartitions unverified) {
-    if (unverified.partitions() == 0) return;
+    if (unverified.partitions() == 0 || cluster.isNewRing()) return;
     boolean failsReads =
         ring.failing().has(RequestFailure.READS_OF_LOST_KEYS)
             || ring.failing().has(RequestFailure.READS_OF_MISSING_KEYS);

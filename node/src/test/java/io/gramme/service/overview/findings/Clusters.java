@@ -42,6 +42,14 @@ final class Clusters {
         Map.of());
   }
 
+  /** A whole ring in which the default buckets have one kind of failure. */
+  static RingHealth failing(RequestFailure failure) {
+    String name = FailingRequests.DEFAULT_BUCKETS;
+    var all = new FailingRequests(64, List.of(new Affected(name, name, Map.of(failure, 64))), true);
+    return new RingHealth(
+        3, WHOLE.availability(), all, WHOLE.buckets(), WHOLE.votes(), Set.of(), Map.of());
+  }
+
   /** A ring whose transfers need these members. */
   static RingHealth awaiting(RingHealth ring, String... members) {
     return new RingHealth(

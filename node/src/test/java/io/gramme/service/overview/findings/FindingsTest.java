@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.model.RequestFailure;
 import io.gramme.documents.overview.Installation;
 import io.gramme.documents.overview.LastBackup;
 import io.gramme.documents.overview.MemberReport;
@@ -261,6 +262,28 @@ class FindingsTest {
     Map<String, Object> recent = Map.of("partitions", 2, "since_millis", NOW - 60_000);
     MemberState cat = member("cat", Map.of("unverified", recent));
     assertThat(new Findings(cluster(WHOLE, ANN, BOB, cat)).problems()).isEmpty();
+  }
+
+  @Test
+  void describesFirstComparisonOfNewRingAsItsStart() {
+    RingHealth ring = Clusters.failing(RequestFailure.READS_OF_LOST_KEYS);
+    ClusterState created =
+        cluster(ring, unverified("ann", true, NOW), unverified("bob", true, NOW));
+    assertThat(new Findings(created).problems()).isEmpty();
+    assertThat(new Headline(created).toString()).contains("The new ring is starting");
+    for (MemberState bob :
+        List.of(unverified("bob", false, NOW), unverified("bob", true, NOW - DAY)))
+      assertThat(new Findings(cluster(ring, unverified("ann", true, NOW), bob)).problems())
+          .extracting(Problem::kind)
+          .containsExactly("partitions_unverified", "partitions_unverified");
+  }
+
+  private static MemberState unverified(String id, boolean isOfNewRing, long sinceMillis) {
+    return member(
+        id,
+        Map.of(
+            "unverified",
+            Map.of("partitions", 64, "since_millis", sinceMillis, "of_new_ring", isOfNewRing)));
   }
 
   @Test
