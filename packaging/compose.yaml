@@ -1,5 +1,5 @@
 # A ring of three nodes on this machine: docker compose -p gramme -f packaging/compose.yaml up
-# Build the distribution first: mvn -DskipTests package
+# Build the distribution first: mvn -Dmaven.test.skip=true -pl server -am package
 x-node: &node
   build:
     context: ..

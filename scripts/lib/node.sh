@@ -51,7 +51,7 @@ distribution() {
 
 require_distribution() {
   DIST=$(distribution)
-  [ -n "$DIST" ] || die "This source tree is not built. Run in $ROOT: mvn -DskipTests package" 2
+  [ -n "$DIST" ] || die "This source tree is not built. Run in $ROOT: mvn -Dmaven.test.skip=true -pl server -am package" 2
   [ -d "$DIST/lib" ] || die "$DIST contains no lib/. Unpack the distribution again." 2
   # Java separates the entries of a class path by colons, and has no way to quote one.
   case $DIST in *:*) die "Java cannot load classes from $DIST: the path contains a colon. Move the directory." 2 ;; esac
