@@ -65,6 +65,7 @@ import io.gramme.request.coordination.running.Coordinators;
 import io.gramme.service.NodeReports;
 import io.gramme.service.query.QueryCoordinator;
 import io.gramme.storage.DataDirectory;
+import io.gramme.storage.UnusedMark;
 import io.gramme.storage.journal.JournalCopy;
 import io.gramme.storage.journal.JournalRoom;
 import io.gramme.storage.records.Compactions;
@@ -327,7 +328,8 @@ final class ActorFactory {
             node.wallMillis(),
             this::isJournalFull,
             dependencies.directory().syncMarks()::of,
-            new RingKeeperListener(reports, guardian)));
+            new RingKeeperListener(
+                reports, guardian, new UnusedMark(dependencies.settings().dataDirectory()))));
   }
 
   private int maxReplicas() {

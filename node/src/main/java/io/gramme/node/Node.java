@@ -197,6 +197,7 @@ public final class Node {
       PeerClients peerClients,
       ChangeKinds changeKinds,
       DataDirectory directory) {
+    directory.markIfUnused();
     DataDirectory hints =
         new HintDirectory(settings.dataDirectory().resolve("hints"), directory)
             .open(settings.storage().with(MEMORY_FOR_HINTS), new SecureRandom()::nextLong);

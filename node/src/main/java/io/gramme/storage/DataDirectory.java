@@ -224,6 +224,14 @@ public final class DataDirectory implements AutoCloseable {
         BootId.readFrom(BootId.LINUX));
   }
 
+  /**
+   * Sets the {@link UnusedMark} for this start, if the directory is new or had it at the last. The
+   * caller must clear it before the directory receives data.
+   */
+  public void markIfUnused() {
+    state.markIfUnused();
+  }
+
   /** The permanent id of the node. */
   public NodeId nodeId() {
     return state.identity().node();

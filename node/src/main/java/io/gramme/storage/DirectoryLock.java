@@ -60,6 +60,23 @@ public final class DirectoryLock implements AutoCloseable {
     }
   }
 
+  /**
+   * Checks that no process has the lock. It creates and changes no file.
+   *
+   * @throws DirectoryRefusedException if one has it
+   */
+  static void requireFree(Path named) throws IOException {
+    if (Files.notExists(named.resolve("lock"))) return;
+    Path directory = named.toRealPath();
+    if (HELD.contains(directory))
+      throw inUse(named, directory, String.valueOf(ProcessHandle.current().pid()));
+    Path path = directory.resolve("lock");
+    try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
+      if (file.tryLock(0, Long.MAX_VALUE, true) == null)
+        throw inUse(named, directory, Files.readString(path, StandardCharsets.UTF_8).strip());
+    }
+  }
+
   private static DirectoryRefusedException inUse(Path named, Path directory, String process) {
     boolean isSame = named.toAbsolutePath().normalize().equals(directory);
     return new DirectoryRefusedException(

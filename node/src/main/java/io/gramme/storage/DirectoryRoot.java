@@ -64,13 +64,17 @@ record DirectoryRoot(Path root) {
         root);
   }
 
-  private void create() throws IOException {
-    if (Files.isSymbolicLink(root))
+  void requireNoBrokenLink() throws IOException {
+    if (Files.notExists(root) && Files.isSymbolicLink(root))
       throw new DirectoryRefusedException(
           root
               + " is a link to "
               + Files.readSymbolicLink(root)
               + ", which does not exist. Mount the disk, or create that directory.");
+  }
+
+  private void create() throws IOException {
+    requireNoBrokenLink();
     OwnerOnly.createDirectory(root);
     new DurableFolder(root.toAbsolutePath().getParent()).sync();
   }

@@ -1,5 +1,6 @@
 package io.gramme.storage;
 
+import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.storage.engine.CrashedLogs;
 import io.gramme.storage.engine.DirectoryRefusedException;
@@ -78,6 +79,7 @@ final class DirectoryState implements DamageReporter {
 
   private final IndexSeries indexSeries;
   private final boolean isRestoredAtStart;
+  private final boolean isUnused;
   private volatile boolean isEmptied;
   private volatile boolean isRestored;
   private volatile boolean hasDamagedFile;
@@ -102,13 +104,18 @@ final class DirectoryState implements DamageReporter {
     this.previousStart = before.map(Identity::startCount).orElse(0);
     this.exceededStart = new KnownStartFile(root).read();
     LongSupplier newId = () -> DirectoryMarks.newId(randomness);
+    this.isUnused = new UnusedMark(root).isUnused();
+    NodeId node = start.naming().name(recorded.map(Identity::node));
+    // Copies of one unused directory, as in the image of a machine, must differ under their new
+    // ids.
+    Optional<Identity> ofNode = before.filter(it -> it.node().equals(node));
     var identity =
         new Identity(
             before.map(Identity::format).orElse(Identity.FIRST_FORMAT),
-            start.naming().name(recorded.map(Identity::node)),
-            before.map(Identity::directory).filter(id -> id != 0).orElseGet(newId::getAsLong),
+            node,
+            ofNode.map(Identity::directory).filter(id -> id != 0).orElseGet(newId::getAsLong),
             startCount(recorded, before, start),
-            before.map(Identity::incarnation).orElseGet(newId::getAsLong),
+            ofNode.map(Identity::incarnation).orElseGet(newId::getAsLong),
             false,
             past == Database.Past.SUSPECT,
             start.boot());
@@ -158,7 +165,7 @@ final class DirectoryState implements DamageReporter {
     return series;
   }
 
-  private static Optional<Identity> recorded(DurableFile file, Path database) throws IOException {
+  static Optional<Identity> recorded(DurableFile file, Path database) throws IOException {
     if (file.exists()) return Optional.of(Identity.readFrom(file));
     if (Files.exists(database))
       throw new DirectoryRefusedException(
@@ -224,6 +231,14 @@ final class DirectoryState implements DamageReporter {
   private static boolean mayBeRestarted(Identity before, Start start) {
     return !before.clean()
         && (start.boot().equals(BootId.UNKNOWN) || !before.boot().equals(start.boot()));
+  }
+
+  void markIfUnused() {
+    try {
+      if (isUnused) new UnusedMark(root).set(identity());
+    } catch (IOException e) {
+      LOG.warn("Cannot mark {} as unused, so it keeps its id: {}", root, e.toString());
+    }
   }
 
   Database.Past past() {

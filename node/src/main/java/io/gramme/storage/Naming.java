@@ -2,6 +2,7 @@ package io.gramme.storage;
 
 import io.gramme.core.model.NodeId;
 import io.gramme.storage.engine.DirectoryRefusedException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -10,28 +11,30 @@ import java.util.function.LongSupplier;
 /** Selects the id of the node, based on the recorded one. */
 interface Naming {
 
-  NodeId name(Optional<NodeId> recorded);
+  NodeId name(Optional<NodeId> recorded) throws IOException;
 
   /** The recorded id, or a random one. */
   static Naming any(LongSupplier randomness) {
     return recorded -> recorded.orElseGet(() -> randomId(randomness));
   }
 
-  /** This id. It rejects a directory of another node. */
+  /** This id. It rejects a directory of another node, unless that has the {@link UnusedMark}. */
   static Naming only(Path root, NodeId node) {
     return recorded -> {
-      if (recorded.isPresent() && !recorded.get().equals(node))
-        throw new DirectoryRefusedException(
-            root
-                + " belongs to node '"
-                + recorded.get()
-                + "', and node '"
-                + node
-                + "' is configured. Configure the id "
-                + recorded.get()
-                + ", or give this node a data directory of its own.");
+      if (recorded.isPresent() && !recorded.get().equals(node)) {
+        requireUnused(root, recorded.get(), node);
+        new UnusedMark(root).prepareOtherId();
+      }
       return node;
     };
+  }
+
+  /** Rejects another id for a directory that was in use. It changes nothing. */
+  static void requireUnused(Path root, NodeId recorded, NodeId configured) throws IOException {
+    if (new UnusedMark(root).isUnused()) return;
+    throw new DirectoryRefusedException(
+        "%s belongs to node '%s', and node '%s' is configured. Configure the id %s, or give this node a data directory of its own."
+            .formatted(root, recorded, configured, recorded));
   }
 
   private static NodeId randomId(LongSupplier randomness) {

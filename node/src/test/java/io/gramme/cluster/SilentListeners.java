@@ -42,6 +42,9 @@ public final class SilentListeners {
 
   public static class OfRingKeeper implements RingKeeper.Listener {
     @Override
+    public void beforeFirstRing() {}
+
+    @Override
     public void ringChanged(Ring ring) {}
 
     @Override

@@ -8,6 +8,7 @@ import io.gramme.cluster.ringstate.RingRules.Refuse;
 import io.gramme.core.model.JournalError;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
+import io.gramme.storage.files.StorageFailedException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -86,6 +87,13 @@ final class RingJournal {
     }
     if (dependencies.isDiskFull().getAsBoolean()) {
       ifNotStored.accept(JournalError.DISK_FULL);
+      return effects.none();
+    }
+    try {
+      if (state.isBlank() && !delta.versions().isEmpty()) dependencies.listener().beforeFirstRing();
+    } catch (StorageFailedException e) {
+      context.getLog().error("Cannot store the first ring: {}", e.getMessage());
+      ifNotStored.accept(JournalError.WRITE_FAILED);
       return effects.none();
     }
     whenNotStored = ifNotStored;

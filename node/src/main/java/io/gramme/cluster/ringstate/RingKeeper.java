@@ -80,6 +80,13 @@ public final class RingKeeper
 
   /** Receives what the actor reports, in its turns. */
   public interface Listener {
+    /**
+     * The node is about to store its first ring.
+     *
+     * @throws io.gramme.storage.files.StorageFailedException to prevent that
+     */
+    void beforeFirstRing();
+
     /** The ring state was read from disk or has changed. */
     void stateChanged(RingState state);
 
