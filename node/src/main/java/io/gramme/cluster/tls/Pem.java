@@ -18,23 +18,20 @@ import java.security.cert.X509Certificate;
 import java.security.interfaces.EdECPrivateKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
+import org.bouncycastle.util.encoders.DecoderException;
 import org.bouncycastle.util.io.pem.PemObject;
+import org.bouncycastle.util.io.pem.PemReader;
 import org.bouncycastle.util.io.pem.PemWriter;
 
 /**
  * A file with certificates or a private key in the format PEM (RFC 7468), as users save it. Its
  * methods throw an {@link IllegalArgumentException} with the file and the reason if it is invalid.
- *
- * <p>Certificates and keys in PKCS#8 must be read without Bouncy Castle, because each command reads
- * them. Its jars are signed, so no class archive contains them, and the first class takes 100 ms.
  *
  * @param file the file that contains the text
  * @param text the content of the file
@@ -54,12 +51,14 @@ public record Pem(Path file, String text) {
   /** The first byte of a binary certificate. */
   private static final int SEQUENCE = 0x30;
 
-  /** The label, the body, and the end if there is one. A block in a comment does not count. */
-  private static final Pattern BLOCK =
+  /**
+   * The library needs each boundary alone on its line, which a pasted or joined file can lack. A
+   * beginning in a comment must stay there.
+   */
+  private static final Pattern BOUNDARY =
       Pattern.compile(
-          "(?:^|(?<=-----))[\\h\uFEFF]*+-----BEGIN ([A-Z0-9 ]+)-----([^-]*+.*?)"
-              + "(-----END \\1-----|(?=-----BEGIN )|\\z)",
-          Pattern.MULTILINE | Pattern.DOTALL);
+          "(?:(?:^|(?<=-----))[\\h\uFEFF]*+(?=-----BEGIN )|(?=-----END ))(-----[A-Z0-9 ]+-----)",
+          Pattern.MULTILINE);
 
   /** Decodes the content of a file. Certificates can also be binary. */
   public static Pem of(Path file, Blob content) {
@@ -68,7 +67,7 @@ public record Pem(Path file, String text) {
     return new Pem(
         file,
         isBinary
-            ? Library.text(CERTIFICATE, bytes)
+            ? text(CERTIFICATE, bytes)
             : new TextFile(file.toString(), content).textWithReplacements());
   }
 
@@ -76,9 +75,9 @@ public record Pem(Path file, String text) {
   public List<X509Certificate> certificates() {
     List<X509Certificate> all = new ArrayList<>();
     try {
-      for (MatchResult block : blocks(CERTIFICATES::contains))
+      for (PemObject block : blocks(CERTIFICATES::contains))
         CertificateFactory.getInstance("X.509")
-            .generateCertificates(new ByteArrayInputStream(bytesOf(block)))
+            .generateCertificates(new ByteArrayInputStream(block.getContent()))
             .forEach(each -> all.add((X509Certificate) each));
     } catch (CertificateException e) {
       throw invalid("has a damaged certificate at position " + (all.size() + 1));
@@ -89,18 +88,18 @@ public record Pem(Path file, String text) {
 
   /** Returns the first private key. It can be in PKCS#8, PKCS#1 or SEC1. */
   public PrivateKey privateKey() {
-    MatchResult block =
+    PemObject block =
         blocks(label -> label.endsWith(KEY)).stream()
             .findFirst()
             .orElseThrow(() -> lacks("private key"));
-    if (block.group().contains("ENCRYPTED"))
+    if (block.getType().startsWith("ENCRYPTED") || !block.getHeaders().isEmpty())
       throw invalid(
           "is encrypted with a password. Decrypt it: openssl pkey -in %s -out %s.new && mv %s.new %s"
               .formatted(file, file, file, file));
-    String label = block.group(1);
-    byte[] bytes = bytesOf(block);
+    String label = block.getType();
+    byte[] bytes = block.getContent();
     if (!KEYS.contains(label)) throw invalid("has no key in PKCS#8, PKCS#1 or SEC1, only " + label);
-    return (label.equals(KEY) ? Optional.of(bytes) : Library.pkcs8(label, bytes))
+    return (label.equals(KEY) ? Optional.of(bytes) : pkcs8(block))
         .flatMap(Pem::decoded)
         .orElseThrow(() -> invalid(DAMAGED_KEY));
   }
@@ -149,22 +148,20 @@ public record Pem(Path file, String text) {
     }
   }
 
-  private List<MatchResult> blocks(Predicate<String> label) {
-    return BLOCK.matcher(text).results().filter(block -> label.test(block.group(1))).toList();
-  }
-
-  private byte[] bytesOf(MatchResult block) {
-    String label = block.group(1);
-    if (block.group(3).isEmpty()) throw invalid("is cut: it lacks -----END " + label + "-----");
-    try {
-      return Base64.getMimeDecoder().decode(block.group(2));
-    } catch (IllegalArgumentException e) {
-      throw invalid("has a damaged block " + label + ": it is not Base64");
+  private List<PemObject> blocks(Predicate<String> label) {
+    List<PemObject> blocks = new ArrayList<>();
+    String lines = BOUNDARY.matcher(text).replaceAll("\n$1\n");
+    try (PemReader reader = new PemReader(new StringReader(lines))) {
+      for (PemObject each = reader.readPemObject(); each != null; each = reader.readPemObject())
+        if (label.test(each.getType())) blocks.add(each);
+    } catch (IOException | DecoderException e) {
+      throw invalid("is cut or damaged: " + e.getMessage());
     }
+    return blocks;
   }
 
   private IllegalArgumentException lacks(String what) {
-    List<String> labels = blocks(any -> true).stream().map(it -> it.group(1)).distinct().toList();
+    List<String> labels = blocks(any -> true).stream().map(PemObject::getType).distinct().toList();
     String others = labels.isEmpty() ? "" : ", only " + String.join(" and ", labels);
     return invalid("has no " + what + " in PEM format" + others);
   }
@@ -175,14 +172,13 @@ public record Pem(Path file, String text) {
 
   /** Returns the text of a private key. */
   public static String textOf(PrivateKey key) {
-    return Library.text(KEY, key.getEncoded());
+    return text(KEY, key.getEncoded());
   }
 
   /** Returns the text of certificates. */
   public static String textOf(List<X509Certificate> certificates) throws CertificateException {
     StringBuilder text = new StringBuilder();
-    for (X509Certificate each : certificates)
-      text.append(Library.text(CERTIFICATE, each.getEncoded()));
+    for (X509Certificate each : certificates) text.append(text(CERTIFICATE, each.getEncoded()));
     return text.toString();
   }
 
@@ -192,26 +188,23 @@ public record Pem(Path file, String text) {
     return file.toString();
   }
 
-  /** The calls of Bouncy Castle, in a class that the JVM loads only when it is used. */
-  private static final class Library {
-
-    static String text(String label, byte[] bytes) {
-      StringWriter text = new StringWriter();
-      try (PemWriter writer = new PemWriter(text)) {
-        writer.writeObject(new PemObject(label, bytes));
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-      return text.toString();
+  private static String text(String label, byte[] bytes) {
+    StringWriter text = new StringWriter();
+    try (PemWriter writer = new PemWriter(text)) {
+      writer.writeObject(new PemObject(label, bytes));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
+    return text.toString();
+  }
 
-    /** Converts a key in PKCS#1 or SEC1; empty if it is damaged. */
-    static Optional<byte[]> pkcs8(String label, byte[] key) {
-      try (PEMParser parser = new PEMParser(new StringReader(text(label, key)))) {
-        return Optional.of(((PEMKeyPair) parser.readObject()).getPrivateKeyInfo().getEncoded());
-      } catch (IOException e) {
-        return Optional.empty();
-      }
+  /** Converts a key in PKCS#1 or SEC1; empty if it is damaged. */
+  private static Optional<byte[]> pkcs8(PemObject key) {
+    try (PEMParser parser =
+        new PEMParser(new StringReader(text(key.getType(), key.getContent())))) {
+      return Optional.of(((PEMKeyPair) parser.readObject()).getPrivateKeyInfo().getEncoded());
+    } catch (IOException e) {
+      return Optional.empty();
     }
   }
 }

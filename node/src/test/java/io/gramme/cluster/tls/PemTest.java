@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gramme.config.SavedForm;
 import io.gramme.core.model.Blob;
 import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -90,18 +88,6 @@ class PemTest {
   }
 
   @Test
-  void readsWhatCommandsNeedWithoutBouncyCastle() throws Exception {
-    URL[] classes = {Pem.class.getProtectionDomain().getCodeSource().getLocation()};
-    try (URLClassLoader alone = new URLClassLoader(classes, ClassLoader.getPlatformClassLoader())) {
-      Class<?> type = alone.loadClass(Pem.class.getName());
-      Object both =
-          type.getConstructor(Path.class, String.class).newInstance(FILE, certificate + key);
-      assertThat(type.getMethod("privateKeyOf", type).invoke(both, both))
-          .isEqualTo(pem(key).privateKey());
-    }
-  }
-
-  @Test
   void readsKeyInPkcs1() throws GeneralSecurityException {
     byte[] pkcs8 = pair("RSA", 1024).getPrivate().getEncoded();
     byte[] pkcs1 = Arrays.copyOfRange(pkcs8, 26, pkcs8.length);
@@ -132,7 +118,7 @@ class PemTest {
     "OPENSSH PRIVATE KEY, AAAA, only OPENSSH PRIVATE KEY",
     "PUBLIC KEY, AAAA, 'has no private key in PEM format, only PUBLIC KEY'",
     "EC PRIVATE KEY, MHcCAQE=, has a damaged key",
-    "PRIVATE KEY, A, it is not Base64"
+    "PRIVATE KEY, A, is cut or damaged"
   })
   void namesCauseOfUnusableKey(String label, String body, String cause) {
     Pem pem = pem("-----BEGIN %s-----\n%s\n-----END %s-----\n".formatted(label, body, label));
@@ -144,7 +130,7 @@ class PemTest {
   @Test
   void refusesFileWhoseLastCertificateIsCut() {
     assertThatThrownBy(pem(certificate + authority.substring(0, 99))::certificates)
-        .hasMessage(FILE + " is cut: it lacks -----END CERTIFICATE-----");
+        .hasMessageContainingAll(FILE + " is cut or damaged", "-----END CERTIFICATE");
   }
 
   @Test
