@@ -144,6 +144,9 @@ final class ForegroundNodeTest {
     Outcome wrong = installation.type("scripts/gramme doctor -Dgramme.http.prot=1", Map.of());
     assertThat(wrong.exitCode()).isEqualTo(1);
     assertThat(wrong.text()).contains("the nearest is gramme.http.port");
+    Outcome ofPort =
+        installation.type("scripts/gramme doctor -Dgramme.http.shutdown-timeout=soon", Map.of());
+    assertThat(ofPort.text()).containsPattern("PROBLEM +settings: .*gramme.http.shutdown-timeout");
   }
 
   @Test

@@ -80,6 +80,11 @@ public record NodeSettings(
     public MemberSettings {
       seeds = List.copyOf(seeds);
     }
+
+    /** The advertised address without its port. */
+    public Host advertisedHost() {
+      return new Host(advertised.substring(0, advertised.lastIndexOf(':')));
+    }
   }
 
   /**

@@ -48,11 +48,7 @@ public record Protection(Exposure exposure, Optional<NodeTls> tls) implements Au
   private static Optional<Certificates> certificates(ConfigReader gramme, Exposure exposure) {
     Path data = gramme.path("data-dir");
     RingKeyFile file = RingKeyFile.from(gramme);
-    boolean hasOwnCa = !gramme.text("tls.dir").isEmpty();
-    if (hasOwnCa && file.isSupplied())
-      throw new SettingRefusedException(
-          "gramme.tls.dir and gramme.tls.ring-key-file exclude each other: remove one");
-    if (hasOwnCa) return Certificates.open(gramme.config());
+    if (!gramme.text("tls.dir").isEmpty()) return Certificates.open(gramme.config());
     boolean needsKey =
         exposure.isClosed() || gramme.flag("launcher.enrols") || new RingLevelFile(data).isStrict();
     if (!needsKey && !file.exists()) return Optional.empty();

@@ -3,7 +3,6 @@ package io.gramme.process;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import io.gramme.cluster.tls.Certificates;
-import io.gramme.config.BackupSettings;
 import io.gramme.config.ConfigReader;
 import io.gramme.config.Configuration;
 import io.gramme.config.DeprecatedSettings;
@@ -24,7 +23,6 @@ import io.gramme.http.probe.PeerVersions;
 import io.gramme.http.probe.RingHttpClient;
 import io.gramme.http.probe.RingProbe;
 import io.gramme.node.Node;
-import io.gramme.node.PlatformSettings;
 import io.gramme.node.Protection;
 import io.gramme.pb.PbPort;
 import io.gramme.redis.RedisPort;
@@ -130,10 +128,9 @@ public final class NodeProgram {
   private static Node.StopReason run(Config config) throws IOException {
     HttpSettings http = HttpSettings.from(config);
     NodeSettings settings = NodeSettings.from(config);
-    BackupSettings.from(config);
     MemoryPlan memory = settings.memory().plan();
     memory.requireStatedLimit();
-    new PlatformSettings(config).check();
+    new StartSettings().check(config);
     ListeningAddress.requireTransport(config, 0);
     PbPort pb = FrontEnd.pbPort(config);
     RedisPort redis = new RedisPort(RedisSettings.from(config));

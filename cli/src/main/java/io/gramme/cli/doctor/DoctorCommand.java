@@ -19,13 +19,18 @@ import io.gramme.config.NodeSettings;
 import io.gramme.config.PbSettings;
 import io.gramme.config.RedisSettings;
 import io.gramme.config.SettingRefusedException;
+import io.gramme.config.SettingsCheck;
 import io.gramme.core.model.Endpoint;
 import io.gramme.core.model.Host;
+import io.gramme.core.model.NodeId;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.function.Predicate;
 
 /**
  * The command {@code doctor}: checks this machine, the settings of its node, and the connections to
@@ -63,16 +68,23 @@ public final class DoctorCommand {
       Config config = LocalSettings.load();
       settings = Optional.of(NodeSettings.from(config));
       ConfigReader reader = new ConfigReader(config, "gramme");
+      for (SettingsCheck each : ServiceLoader.load(SettingsCheck.class)) each.check(config);
       all.add(settings(settings.get()));
       for (String warning : Configuration.pathWarnings(config))
         all.add(new Diagnosis(SETTINGS, warning, "Correct this path."));
-      Optional<CertificatePaths> tls = CertificatePaths.from(reader);
-      tls.ifPresent(paths -> all.add(certificate(paths)));
+      Path data = settings.get().dataDirectory();
+      Optional<NodeId> id =
+          Optional.of(settings.get().id()).filter(it -> !it.isEmpty()).map(NodeId::new);
+      DirectoryCheck directory = new DirectoryCheck(data, id, pid.isPresent());
+      all.add(directory.diagnose());
+      Host advertised = settings.get().member().advertisedHost();
+      CertificatePaths.from(reader)
+          .ifPresent(paths -> all.add(certificate(paths, advertised, directory::mayHaveId)));
       if (pid.isPresent()) {
         all.add(Diagnosis.good(PORTS, "The node runs as process " + pid.get()));
       } else {
         List<ListeningAddress> addresses = addresses(settings.get(), reader);
-        Diagnosis ports = ports(addresses);
+        Diagnosis ports = ports(addresses, operatorAddress(reader));
         all.add(ports);
         if (ports.isGood()) free = addresses;
       }
@@ -80,11 +92,12 @@ public final class DoctorCommand {
       all.add(pid.isPresent() ? protobuf.ofRunning(session) : protobuf.beforeStart());
       all.add(new ProtectionCheck(reader).diagnose());
       all.add(new RedisCheck(RedisSettings.from(config)).diagnose(pid.isPresent()));
-      Path data = settings.get().dataDirectory();
       all.add(checks.disk(data));
       all.add(new EngineCheck(data, settings.get().storage().engine()).diagnose());
     } catch (SettingRefusedException e) {
       all.add(new Diagnosis(SETTINGS, e.getMessage(), "Correct this setting."));
+    } catch (IOException e) {
+      all.add(new Diagnosis(SETTINGS, e.toString(), "Check the temporary directory."));
     }
     all.addAll(checks.limits());
     all.addAll(checks.memory(settings));
@@ -114,7 +127,7 @@ public final class DoctorCommand {
   }
 
   /** Checks the files of {@code gramme.tls.dir} as a start does. */
-  static Diagnosis certificate(CertificatePaths paths) {
+  static Diagnosis certificate(CertificatePaths paths, Host advertised, Predicate<String> isOwnId) {
     Path folder = paths.folder();
     String repair = "Correct the files in " + folder + ".";
     // Only the user of the node can read its key.
@@ -122,7 +135,7 @@ public final class DoctorCommand {
     if (!Files.notExists(key) && !Files.isReadable(key))
       return Diagnosis.good(CERTIFICATE, "not checked, because this user cannot read " + key);
     try {
-      return Certificates.faultIn(paths)
+      return Certificates.faultIn(paths, advertised, isOwnId)
           .map(fault -> new Diagnosis(CERTIFICATE, fault, repair))
           .orElse(Diagnosis.good(CERTIFICATE, "the files in " + folder + " are valid"));
     } catch (SettingRefusedException e) {
@@ -146,9 +159,19 @@ public final class DoctorCommand {
     return addresses;
   }
 
+  /** The address for operators; empty if they use that of clients. */
+  static Optional<ListeningAddress> operatorAddress(ConfigReader reader) {
+    int port = reader.within("operators.port", 0, ConfigReader.MAX_PORT);
+    Host host =
+        reader.host(reader.text("operators.host").isEmpty() ? "http.host" : "operators.host");
+    return Optional.of(new ListeningAddress(host, port, "gramme.operators.port"))
+        .filter(any -> port > 0);
+  }
+
   /** Checks whether another process uses a port of the node. */
-  static Diagnosis ports(List<ListeningAddress> addresses) {
+  static Diagnosis ports(List<ListeningAddress> addresses, Optional<ListeningAddress> ofOperators) {
     try {
+      ofOperators.ifPresent(ListeningAddress::requireFree);
       addresses.forEach(ListeningAddress::requireFree);
       return Diagnosis.good(
           PORTS,

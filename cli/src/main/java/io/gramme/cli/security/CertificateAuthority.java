@@ -3,9 +3,12 @@ package io.gramme.cli.security;
 import io.gramme.cli.terminal.PemFile;
 import io.gramme.cli.terminal.Program;
 import io.gramme.cluster.tls.CertificateSubject;
+import io.gramme.cluster.tls.CertifiedHosts;
 import io.gramme.cluster.tls.Issuer;
+import io.gramme.core.model.Host;
 import io.gramme.storage.files.OwnerOnly;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -15,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A certificate authority (CA) for nodes and users. Its folder contains {@code ca.key}, {@code
@@ -54,7 +58,11 @@ public record CertificateAuthority(Path folder) {
   public Issued create(int days) throws IOException, GeneralSecurityException {
     List<X509Certificate> trusted = new ArrayList<>();
     if (trusted().exists()) trusted.addAll(trusted().certificates());
-    OwnerOnly.createDirectory(folder);
+    if (!Files.isDirectory(folder)) {
+      OwnerOnly.createDirectory(folder);
+      // Other users need the way to ca.pem. Each key has its own permissions.
+      OwnerOnly.shareForReading(folder);
+    }
     // Two CAs with the same name would be hard to distinguish.
     String name = "Gramme CA " + Integer.toHexString(new SecureRandom().nextInt());
     Issuer issuer = Issuer.selfSigned(Issuer.newKeyPair(), name, validity(days));
@@ -72,6 +80,26 @@ public record CertificateAuthority(Path folder) {
   /** Returns the file for the private key of a subject. */
   PemFile keyOf(CertificateSubject subject) {
     return new PemFile(folderOf(subject).resolve(subject.kind().label() + ".key"));
+  }
+
+  /** Returns a subject that also has the names and addresses of its present certificate. */
+  CertificateSubject withEarlierHosts(CertificateSubject subject) {
+    PemFile earlier = certificateOf(subject);
+    if (!earlier.exists()) return subject;
+    try {
+      List<Host> hosts = CertifiedHosts.of(earlier.certificates().get(0)).all();
+      return new CertificateSubject(
+          subject.kind(),
+          subject.name(),
+          Stream.concat(hosts.stream(), subject.hosts().stream()).distinct().toList());
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          e.getMessage() + ", so its names are unknown. Delete it, and give all with --address", e);
+    }
+  }
+
+  private PemFile certificateOf(CertificateSubject subject) {
+    return new PemFile(folderOf(subject).resolve(subject.kind().label() + ".pem"));
   }
 
   /**
@@ -100,7 +128,7 @@ public record CertificateAuthority(Path folder) {
     X509Certificate certificate =
         issuer.sign(subject, pair.getPublic(), validity(Math.min(days, daysLeft)));
     keyOf(subject).write(pair.getPrivate());
-    new PemFile(target.resolve(subject.kind().label() + ".pem")).write(List.of(certificate));
+    certificateOf(subject).write(List.of(certificate));
     new PemFile(target.resolve(TRUSTED)).write(trusted);
     return new Issued(target, expiry(certificate));
   }

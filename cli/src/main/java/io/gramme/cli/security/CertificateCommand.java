@@ -11,10 +11,13 @@ import io.gramme.cli.terminal.PemFile;
 import io.gramme.cli.terminal.Program;
 import io.gramme.cluster.tls.CertificateKind;
 import io.gramme.cluster.tls.CertificateSubject;
+import io.gramme.core.model.Host;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.apache.hc.core5.http.HttpStatus;
 
 /** The command that creates a certificate authority, and certificates for nodes and users. */
@@ -39,7 +42,8 @@ public final class CertificateCommand {
   private static final Option REPLACE =
       Option.flag(
           "--replace",
-          "Replace an existing key. After a new CA, ca.pem also contains the previous one.");
+          "Replace an existing key. A node keeps its names, and --address adds more. After a new"
+              + " CA, ca.pem also contains the previous one.");
 
   private CertificateCommand() {}
 
@@ -114,17 +118,30 @@ public final class CertificateCommand {
               + " cert ca first, or name the folder of the CA with --dir");
     PemFile key = authority.keyOf(subject);
     if (isKept(key, parsed)) return refusal(key);
-    CertificateAuthority.Issued issued = authority.issue(subject, days);
-    return subject.kind() == CertificateKind.NODE
+    boolean isNode = subject.kind() == CertificateKind.NODE;
+    CertificateSubject named = isNode ? authority.withEarlierHosts(subject) : subject;
+    CertificateAuthority.Issued issued = authority.issue(named, days);
+    return isNode
         ? result(
             issued,
-            "Copy this folder to the host of " + subject.name() + ".",
+            hostsOf(named) + " Copy this folder to the host of " + subject.name() + ".",
             "Next: set gramme.tls.dir to the copy, and restart the node. A node that has a"
                 + " certificate reads new files by itself.")
         : result(
             issued,
             "Clients identify themselves as " + subject.name() + " with user.key and user.pem.",
             "They trust the nodes by ca.pem.");
+  }
+
+  /** The command has no settings of the node, so the operator must compare the address. */
+  private static String hostsOf(CertificateSubject node) {
+    List<Host> others = new ArrayList<>(node.hosts());
+    others.removeAll(CertificateSubject.node(node.name(), List.of()).hosts());
+    if (others.isEmpty())
+      return "It is valid only on loopback. For other hosts, add the advertised address of the node"
+          + " with --replace --address HOST.";
+    return "It is valid on loopback and for %s, which must include the advertised address."
+        .formatted(others.stream().map(Host::text).collect(Collectors.joining(", ")));
   }
 
   private static boolean isKept(PemFile key, ParsedArguments parsed) {

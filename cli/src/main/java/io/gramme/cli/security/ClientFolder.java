@@ -53,6 +53,7 @@ record ClientFolder(Path folder) {
     try {
       if (!Files.isDirectory(folder)) OwnerOnly.createDirectory(folder);
       file("ca.pem").replace(Documents.read(authorities.tree(), TrustedAuthorities.class).pem());
+      OwnerOnly.shareForReading(file("ca.pem").path());
       file("env").replace(VARIABLES.formatted(quoted(nodes), quoted(user)));
       file(SECRET).replace(secret + "\n");
       return authorities;

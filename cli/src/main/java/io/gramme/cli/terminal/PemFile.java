@@ -4,6 +4,7 @@ import io.gramme.cluster.tls.Pem;
 import io.gramme.config.TextFile;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.FileOwner;
+import io.gramme.storage.files.OwnerOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,9 +15,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A file with a private key or with certificates, in the text format PEM. Only the owner can read
- * new files. The methods that read it throw an {@link IllegalArgumentException} if it cannot be
- * read, or has another format.
+ * A file with a private key or with certificates, in the text format PEM. Only the owner can read a
+ * new key, and all users new certificates. The methods that read it throw an {@link
+ * IllegalArgumentException} if it cannot be read, or has another format.
  *
  * @param path the path of the file
  */
@@ -41,6 +42,7 @@ public record PemFile(Path path) {
 
   public void write(List<X509Certificate> certificates) throws IOException, CertificateException {
     replace(Pem.textOf(certificates));
+    OwnerOnly.shareForReading(path);
   }
 
   /** The node must still read a file that root has replaced. */

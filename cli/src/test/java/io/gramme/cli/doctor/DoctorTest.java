@@ -69,7 +69,8 @@ class DoctorTest {
   @Test
   void namesInvalidFileOfCertificate() throws IOException {
     write("ca.pem", "");
-    Diagnosis diagnosis = DoctorCommand.certificate(CertificatePaths.in(root));
+    Diagnosis diagnosis =
+        DoctorCommand.certificate(CertificatePaths.in(root), new Host("h1"), any -> true);
     assertThat(diagnosis.isGood()).isFalse();
     assertThat(diagnosis.text()).startsWith(root + "/ca.pem has no certificate");
   }
@@ -142,7 +143,9 @@ class DoctorTest {
     try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       String text = "http.port = " + other.getLocalPort();
       ConfigReader reader = new ConfigReader(config(text), "gramme");
-      assertThat(DoctorCommand.ports(DoctorCommand.addresses(settings(text), reader)).text())
+      assertThat(
+              DoctorCommand.ports(DoctorCommand.addresses(settings(text), reader), Optional.empty())
+                  .text())
           .contains("cannot listen at 127.0.0.1:" + other.getLocalPort());
     }
     assertThat(DoctorCommand.settings(settings("seeds = [\"10.0.0.7:8098\"]")).repair())

@@ -79,7 +79,9 @@ class CertificateCommandTest {
     PemFile chain = new PemFile(file("nodes/n1/node.pem"));
     assertMatches(new PemFile(file("nodes/n1/node.key")).privateKeyOf(chain), node);
     assertThat(runner.nodes.requests()).isEmpty();
-    assertOnlyOwnerReads("ca.key", "nodes/n1/node.key");
+    assertPermissions("rw-------", "ca.key", "nodes/n1/node.key");
+    assertPermissions("rw-r--r--", "ca.pem", "nodes/n1/ca.pem", "nodes/n1/node.pem");
+    assertPermissions("rwxr-xr-x", "");
   }
 
   private static void assertMatches(PrivateKey key, X509Certificate certificate) throws Exception {
@@ -90,11 +92,11 @@ class CertificateCommandTest {
     assertThat(signature.verify(signed)).isTrue();
   }
 
-  private void assertOnlyOwnerReads(String... names) throws IOException {
+  private void assertPermissions(String expected, String... names) throws IOException {
     for (String name : names)
       assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file(name))))
           .as(name)
-          .isEqualTo("rw-------");
+          .isEqualTo(expected);
   }
 
   @Test
@@ -151,6 +153,23 @@ class CertificateCommandTest {
   }
 
   @Test
+  void keepsNamesOfReplacedCertificate() throws Exception {
+    assertThat(create("ca")).isZero();
+    assertThat(create("node n1")).isZero();
+    assertThat(runner.out()).contains("valid only on loopback");
+    assertThat(create("node n1 --replace --address h1 10.0.0.11 fd00::1")).isZero();
+    List<String> before = names(certificates("nodes/n1/node.pem").get(0));
+    assertThat(create("node n1 --replace --address h1 shop")).isZero();
+    assertThat(names(certificates("nodes/n1/node.pem").get(0)))
+        .isEqualTo(Stream.concat(before.stream(), Stream.of("shop")).toList());
+    assertThat(runner.out()).contains("for h1, 10.0.0.11, fd00::1, shop, which must include");
+
+    Files.writeString(file("nodes/n1/node.pem"), "");
+    assertThat(create("node n1 --replace")).isEqualTo(2);
+    assertThat(runner.err()).contains("its names are unknown");
+  }
+
+  @Test
   void returnsTwoWithNextCommandWhenThereIsNoAuthority() {
     assertThat(create("node n1")).isEqualTo(2);
     assertThat(runner.err()).contains("scripts/gramme cert ca first");
@@ -162,7 +181,7 @@ class CertificateCommandTest {
     assertThat(create("ca")).isZero();
     Files.writeString(file("ca.key"), "-----BEGIN EC PRIVATE KEY-----\nAA\n");
     assertThat(create("user shop")).isEqualTo(2);
-    assertThat(runner.err()).contains("ca.key is cut: it lacks -----END EC PRIVATE KEY-----");
+    assertThat(runner.err()).contains("ca.key is cut or damaged", "-----END EC PRIVATE KEY");
   }
 
   @ParameterizedTest

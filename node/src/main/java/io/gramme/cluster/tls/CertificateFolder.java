@@ -1,6 +1,7 @@
 package io.gramme.cluster.tls;
 
 import io.gramme.config.SettingRefusedException;
+import io.gramme.core.model.Host;
 import io.gramme.core.model.NodeId;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ final class CertificateFolder implements CertificateSource {
   private static final Logger LOG = LoggerFactory.getLogger(CertificateFolder.class);
 
   private final CertificatePaths paths;
+  private final Host advertised;
   private volatile NodeCertificate current;
   private CertificateFiles applied;
   private CertificateFiles seen;
@@ -51,8 +53,9 @@ final class CertificateFolder implements CertificateSource {
    *
    * @throws SettingRefusedException with file and reason if a file is invalid
    */
-  CertificateFolder(CertificatePaths paths) {
+  CertificateFolder(CertificatePaths paths, Host advertised) {
     this.paths = paths;
+    this.advertised = advertised;
     applied = CertificateFiles.read(paths);
     seen = applied;
     current = NodeCertificate.of(applied);
@@ -79,22 +82,34 @@ final class CertificateFolder implements CertificateSource {
               + self);
   }
 
-  /** The file, the fault and the repair if the certificate is expired, early or revoked. */
+  /** The file, the fault and the repair if nodes or clients reject the certificate. */
   Optional<String> fault() {
-    return faultOf(paths, current);
+    return faultOf(paths, current, advertised);
   }
 
-  static Optional<String> faultOf(CertificatePaths paths, NodeCertificate certificate) {
+  static Optional<String> faultOf(
+      CertificatePaths paths, NodeCertificate certificate, Host advertised) {
+    String repair =
+        "replace %s and %s; a restart is not necessary"
+            .formatted(paths.key().getFileName(), paths.certificate().getFileName());
     return certificate
         .objection()
-        .map(
-            reason ->
-                "%s %s, so nodes and clients reject it. Check the clock, or replace %s and %s; a restart is not necessary"
-                    .formatted(
-                        paths.certificate(),
-                        reason,
-                        paths.key().getFileName(),
-                        paths.certificate().getFileName()));
+        .map(reason -> reason + ", so nodes and clients reject it. Check the clock, or " + repair)
+        .or(
+            () ->
+                lackOf(advertised, certificate)
+                    .map(
+                        lack ->
+                            "%s, so clients and backup --all reject it there. Create one with that name, and %s"
+                                .formatted(lack, repair)))
+        .map(fault -> paths.certificate() + " " + fault);
+  }
+
+  /** No other host connects to a node that advertises the loopback interface. */
+  private static Optional<String> lackOf(Host advertised, NodeCertificate certificate) {
+    if (CertificateSubject.LOCAL_HOSTS.contains(advertised.text())
+        || CertifiedHosts.of(certificate.leaf()).covers(advertised)) return Optional.empty();
+    return Optional.of("lacks the advertised address " + advertised);
   }
 
   @Override
@@ -119,6 +134,9 @@ final class CertificateFolder implements CertificateSource {
         && !next.leaf().equals(current.leaf())
         && current.objection().isEmpty())
       throw applied.refused(paths.certificate(), objection.get());
+    Optional<String> lack = lackOf(advertised, next);
+    if (lack.isPresent() && fault().isEmpty())
+      throw applied.refused(paths.certificate(), lack.get());
     current = next;
     notice = ExpiryNotice.NONE;
     logCurrent();

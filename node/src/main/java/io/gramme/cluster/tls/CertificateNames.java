@@ -24,9 +24,8 @@ public record CertificateNames(List<String> configured, boolean listensEverywher
   private static final int MAX_ADDRESSES = 100;
 
   public static CertificateNames from(ConfigReader gramme, Exposure exposure) {
-    String advertised = NodeSettings.from(gramme.config()).member().advertised();
     List<String> names = new ArrayList<>(gramme.texts("http.names"));
-    names.add(advertised.substring(0, advertised.lastIndexOf(':')));
+    names.add(NodeSettings.from(gramme.config()).member().advertisedHost().text());
     names.add(gramme.text("launcher.host-name"));
     exposure.hosts().forEach(host -> names.add(host.text()));
     return new CertificateNames(names, exposure.hosts().stream().anyMatch(Host::isWildcard));

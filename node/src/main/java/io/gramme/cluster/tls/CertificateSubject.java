@@ -24,7 +24,7 @@ public record CertificateSubject(CertificateKind kind, String name, List<Host> h
       new CertificateSubject(CertificateKind.USER, User.OPERATOR.name(), List.of());
 
   /** The command line on the host of a node reaches it under these names. */
-  private static final List<String> LOCAL_HOSTS = List.of("localhost", "127.0.0.1", "::1");
+  static final List<String> LOCAL_HOSTS = List.of("localhost", "127.0.0.1", "::1");
 
   private static final String DNS_NAME =
       "(\\*\\.)?[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*";

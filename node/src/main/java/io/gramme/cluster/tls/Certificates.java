@@ -3,7 +3,9 @@ package io.gramme.cluster.tls;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.typesafe.config.Config;
 import io.gramme.config.ConfigReader;
+import io.gramme.config.NodeSettings;
 import io.gramme.config.SettingRefusedException;
+import io.gramme.core.model.Host;
 import io.gramme.core.model.NodeId;
 import io.gramme.documents.TrustedAuthorities;
 import java.io.File;
@@ -21,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -45,8 +48,8 @@ public final class Certificates implements AutoCloseable {
    *
    * @throws SettingRefusedException with file and reason if a file is invalid
    */
-  Certificates(CertificatePaths paths) {
-    this(new CertificateFolder(paths));
+  Certificates(CertificatePaths paths, Host advertised) {
+    this(new CertificateFolder(paths, advertised));
   }
 
   private Certificates(CertificateSource source) {
@@ -68,7 +71,8 @@ public final class Certificates implements AutoCloseable {
    * @throws SettingRefusedException with file and reason if a file is invalid
    */
   public static Optional<Certificates> open(Config config) {
-    return CertificatePaths.from(new ConfigReader(config, "gramme")).map(Certificates::new);
+    return CertificatePaths.from(new ConfigReader(config, "gramme"))
+        .map(paths -> new Certificates(paths, NodeSettings.from(config).member().advertisedHost()));
   }
 
   /** The certificates of a node with a ring key. */
@@ -124,18 +128,28 @@ public final class Certificates implements AutoCloseable {
     return source.certificate().expiry();
   }
 
-  /** The file, the fault and the repair if the certificate is expired, early or revoked. */
+  /**
+   * The file, the fault and the repair if the certificate is expired, early or revoked, or lacks
+   * the advertised address.
+   */
   public Optional<String> fault() {
     return source instanceof CertificateFolder folder ? folder.fault() : Optional.empty();
   }
 
   /**
-   * The same for the files in a directory.
+   * The same for the files in a directory, which can also be those of another node.
    *
+   * @param isOwnId whether the node has an id
    * @throws SettingRefusedException with file and reason if a file is invalid
    */
-  public static Optional<String> faultIn(CertificatePaths paths) {
-    return CertificateFolder.faultOf(paths, NodeCertificate.of(CertificateFiles.read(paths)));
+  public static Optional<String> faultIn(
+      CertificatePaths paths, Host advertised, Predicate<String> isOwnId) {
+    NodeCertificate certificate = NodeCertificate.of(CertificateFiles.read(paths));
+    String id = CertificateKind.NODE.nameIn(certificate.name()).orElseThrow();
+    if (isOwnId.test(id)) return CertificateFolder.faultOf(paths, certificate, advertised);
+    return Optional.of(
+        "%s belongs to node %s, so the node does not start unless gramme.node.id is %s"
+            .formatted(paths.certificate(), id, id));
   }
 
   /** A text with the name of the setting in place of the directory, for anonymous callers. */

@@ -24,8 +24,15 @@ public record RingKeyFile(Path path, boolean isSupplied) {
     return new RingKeyFile(dataDirectory.resolve("access").resolve("ring-key"), false);
   }
 
-  /** The file that the settings name. */
+  /**
+   * The file that the settings name.
+   *
+   * @throws SettingRefusedException if they also name the files of an own CA
+   */
   public static RingKeyFile from(ConfigReader gramme) {
+    if (!gramme.text(SETTING).isEmpty() && !gramme.text("tls.dir").isEmpty())
+      throw new SettingRefusedException(
+          "gramme.tls.dir and gramme.tls.ring-key-file exclude each other: remove one");
     return gramme.text(SETTING).isEmpty()
         ? in(gramme.path("data-dir"))
         : new RingKeyFile(gramme.path(SETTING), true);

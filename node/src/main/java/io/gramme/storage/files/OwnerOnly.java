@@ -44,6 +44,13 @@ public final class OwnerOnly {
     Files.createDirectory(directory, attributes("rwx------"));
   }
 
+  /** Lets all users read a file without a secret, or list a directory. */
+  public static void shareForReading(Path path) throws IOException {
+    if (!HAS_PERMISSIONS) return;
+    Files.setPosixFilePermissions(
+        path, PosixFilePermissions.fromString(Files.isDirectory(path) ? "rwxr-xr-x" : "rw-r--r--"));
+  }
+
   /**
    * Removes the permissions of other users from a directory and its content. Links are not
    * followed. If the system refuses, the node logs it and continues: an operator may own the

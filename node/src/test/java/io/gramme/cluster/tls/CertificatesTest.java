@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.gramme.config.Configuration;
 import io.gramme.config.SavedForm;
 import io.gramme.config.SettingRefusedException;
+import io.gramme.core.model.Host;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +51,7 @@ class CertificatesTest {
   @BeforeEach
   void open() throws IOException {
     copy(ann, folder);
-    certificates = new Certificates(CertificatePaths.in(folder));
+    certificates = new Certificates(CertificatePaths.in(folder), TestAuthority.LOOPBACK);
   }
 
   private static void copy(Path from, Path to) throws IOException {
@@ -92,7 +94,7 @@ class CertificatesTest {
 
   @Test
   void identifiesPeerInBothDirections() throws SSLException {
-    Certificates peer = new Certificates(CertificatePaths.in(bob));
+    Certificates peer = new Certificates(CertificatePaths.in(bob), TestAuthority.LOOPBACK);
     Handshake handshake = Handshake.between(certificates.context(), peer.context());
     assertThat(certificates.identity(handshake.client())).contains("gramme:node:bob");
     assertThat(peer.identity(handshake.server())).contains("gramme:node:ann");
@@ -149,13 +151,16 @@ class CertificatesTest {
     Files.writeString(folder.resolve("revoked"), "# Stolen\n" + own);
     for (String name : List.of("node.key", "node.pem", "ca.pem", "revoked"))
       Files.write(folder.resolve(name), form.bytesOf(Files.readString(folder.resolve(name))));
-    assertThat(Certificates.faultIn(CertificatePaths.in(folder)))
+    assertThat(
+            Certificates.faultIn(CertificatePaths.in(folder), TestAuthority.LOOPBACK, any -> true))
         .get()
         .asString()
         .contains("node.pem is revoked");
     assertThat(
             certificates.withoutFolder(
-                Certificates.faultIn(CertificatePaths.in(folder)).orElseThrow()))
+                Certificates.faultIn(
+                        CertificatePaths.in(folder), TestAuthority.LOOPBACK, any -> true)
+                    .orElseThrow()))
         .startsWith("${gramme.tls.dir}/node.pem is revoked in ${gramme.tls.dir}/revoked");
   }
 
@@ -203,7 +208,8 @@ class CertificatesTest {
                     "-startdate",
                     start,
                     "-validity",
-                    "1")));
+                    "1")),
+            TestAuthority.LOOPBACK);
     assertThatThrownBy(() -> Handshake.between(certificates.context(), peer.context()))
         .hasStackTraceContaining("gramme:node:bob " + reason);
     assertThat(peer.fault())
@@ -226,7 +232,7 @@ class CertificatesTest {
 
   @Test
   void refusesRevokedPeerAlsoOnOpenConnection() throws Exception {
-    Certificates peer = new Certificates(CertificatePaths.in(bob));
+    Certificates peer = new Certificates(CertificatePaths.in(bob), TestAuthority.LOOPBACK);
     Handshake open = Handshake.between(certificates.context(), peer.context());
     assertThat(certificates.identity(open.client())).isPresent();
     String fingerprint =
@@ -255,7 +261,8 @@ class CertificatesTest {
                     "own-node.pem",
                     "ca-file",
                     "own-ca.pem"))
-            .atPath("gramme.tls");
+            .atPath("gramme.tls")
+            .withFallback(Configuration.load());
 
     try (Certificates renamed = Certificates.open(config).orElseThrow()) {
       assertThat(renamed.name()).isEqualTo(certificates.name());
@@ -265,5 +272,52 @@ class CertificatesTest {
                 Certificates.open(
                     ConfigFactory.parseString("gramme.tls.ca-file = /ca.pem").withFallback(config)))
         .hasMessageContainingAll("gramme.tls.ca-file", "without a directory");
+  }
+
+  private static Path annAt(String names) throws IOException {
+    return authority.issue(Files.createTempDirectory(issued, "ann"), "gramme:node:ann," + names);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "10.0.0.11, true",
+    "H1, true",
+    "[fd00::1], true",
+    "n1.shop.example, true",
+    "localhost, true",
+    "10.0.0.12, false",
+    "h2, false",
+    "shop.example, false",
+    "a.n1.shop.example, false"
+  })
+  void findsWhetherCertificateHasAdvertisedAddress(String host, boolean hasIt) throws IOException {
+    Path files = annAt("dns:h1,ip:10.0.0.11,ip:fd00:0:0:0:0:0:0:1,dns:*.shop.example");
+    assertThat(
+            Certificates.faultIn(CertificatePaths.in(files), new Host(host), any -> true).isEmpty())
+        .isEqualTo(hasIt);
+  }
+
+  @Test
+  void reportsMissingAddressAtStartAndRejectsItInReplacement() throws IOException {
+    Config config =
+        ConfigFactory.parseMap(
+                Map.of(
+                    "gramme.tls.dir",
+                    folder.toString(),
+                    "gramme.http.advertised",
+                    "h1:8098",
+                    "gramme.artery.host",
+                    "127.0.0.1"))
+            .withFallback(Configuration.load());
+    certificates.close();
+    certificates = Certificates.open(config).orElseThrow();
+    assertThat(certificates.fault().orElseThrow()).contains("lacks the advertised address h1");
+    copy(annAt("dns:h1"), folder);
+    reload();
+    assertThat(certificates.fault()).isEmpty();
+    SSLContext complete = certificates.context();
+    copy(annAt("dns:h2"), folder);
+    reload();
+    assertThat(certificates.context()).isSameAs(complete);
   }
 }

@@ -55,13 +55,16 @@ class NodeTlsTest {
     authority = TestAuthority.create(issued);
     ann =
         new Certificates(
-            CertificatePaths.in(authority.issue(issued.resolve("ann"), "gramme:node:ann")));
+            CertificatePaths.in(authority.issue(issued.resolve("ann"), "gramme:node:ann")),
+            TestAuthority.LOOPBACK);
     bob =
         new Certificates(
-            CertificatePaths.in(authority.issue(issued.resolve("bob"), "gramme:node:bob")));
+            CertificatePaths.in(authority.issue(issued.resolve("bob"), "gramme:node:bob")),
+            TestAuthority.LOOPBACK);
     cat =
         new Certificates(
-            CertificatePaths.in(authority.issue(issued.resolve("cat"), "gramme:node:cat")));
+            CertificatePaths.in(authority.issue(issued.resolve("cat"), "gramme:node:cat")),
+            TestAuthority.LOOPBACK);
   }
 
   @BeforeEach
@@ -150,10 +153,12 @@ class NodeTlsTest {
   void reportsFilesOfAnotherCaUntilOnePeerHasTheSame() throws IOException {
     TestAuthority other = TestAuthority.create(Files.createDirectory(issued.resolve("other")));
     Path files = other.issue(issued.resolve("foreign"), "gramme:node:ann");
-    try (Certificates foreign = new Certificates(CertificatePaths.in(files));
+    try (Certificates foreign =
+            new Certificates(CertificatePaths.in(files), TestAuthority.LOOPBACK);
         Certificates friend =
             new Certificates(
-                CertificatePaths.in(other.issue(issued.resolve("b"), "gramme:node:bob")));
+                CertificatePaths.in(other.issue(issued.resolve("b"), "gramme:node:bob")),
+                TestAuthority.LOOPBACK);
         NodeTls own = new NodeTls(foreign, data, false)) {
       own.begin(ANN, RING);
       assertThatThrownBy(() -> Handshake.between(foreign.context(), cat.context()));
@@ -168,7 +173,8 @@ class NodeTlsTest {
       assertThat(own.fault()).isEmpty();
     }
     Files.writeString(files.resolve("ca.pem"), other.certificate() + authority.certificate());
-    try (Certificates trusting = new Certificates(CertificatePaths.in(files));
+    try (Certificates trusting =
+            new Certificates(CertificatePaths.in(files), TestAuthority.LOOPBACK);
         NodeTls own = new NodeTls(trusting, data, false)) {
       assertThatThrownBy(() -> Handshake.between(trusting.context(), bob.context()));
       assertThat(own.fault()).get().asString().contains("gramme:node:bob does not have its CA");

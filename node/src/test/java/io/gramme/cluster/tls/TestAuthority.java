@@ -1,5 +1,6 @@
 package io.gramme.cluster.tls;
 
+import io.gramme.core.model.Host;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -21,6 +22,8 @@ import javax.net.ssl.SSLSession;
  * @param folder for its key store
  */
 public record TestAuthority(Path folder) {
+
+  static final Host LOOPBACK = new Host("127.0.0.1");
 
   private static final String PASSWORD = "secret";
 
