@@ -58,8 +58,8 @@
         <include>CHANGELOG.md</include>
         <include>bench/scenarios.conf</include>
         <include>packaging/chart/**</include>
-        <include>examples/clients/*</include>
-        <include>examples/feed/*</include>
+        <include>examples/clients/*.mjs</include>
+        <include>examples/clients/*.py</include>
         <include>examples/operate/*</include>
         <include>examples/riak/*</include>
         <include>examples/sessions/**</include>

@@ -36,8 +36,9 @@ record ManualChangeFeedTest(DocumentationRun run) {
     assertThat(last(run.typedIn("feed", page.block("scripts/gramme props"))))
         .contains("{\"key\":\"600001\",\"deleted\":false,", "\"price\":2.50}");
 
-    Path examples = Files.createDirectories(run.folder("feed").resolve("examples/feed"));
-    Files.copy(ROOT.resolve("examples/feed/mirror.py"), examples.resolve("mirror.py"));
+    Path examples = Files.createDirectories(run.folder("feed").resolve("examples/clients"));
+    for (String name : List.of("gramme.py", "mirror.py"))
+      Files.copy(ROOT.resolve("examples/clients/" + name), examples.resolve(name));
     Block calls = page.block("python3");
     List<Outcome> outcomes = run.typedIn("feed", calls);
     assertThat(outcomes.get(0).text()).endsWith("201 orders\n");

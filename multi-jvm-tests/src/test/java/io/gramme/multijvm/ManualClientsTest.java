@@ -26,7 +26,7 @@ record ManualClientsTest(DocumentationRun run) {
         List.of("python3 examples/clients/cart.py", "node examples/clients/cart.mjs")) {
       String key = program.substring(0, 4);
       String cart = " http://127.0.0.1:8098/types/siblings/buckets/carts/keys/%2B" + key;
-      String add = program + " 127.0.0.1:8098 +" + key;
+      String add = program + " +" + key;
       assertThat(run.typed(add + " tea").text()).isEqualTo("tea\n");
       // The delete has not seen the second value, so that the siblings include a tombstone.
       run.typed("context=$(curl -I" + cart + " | tr -d '\\r' | grep X-Riak-Vclock)");

@@ -25,6 +25,9 @@ record ManualConsistentTypesTest(DocumentationRun run) {
   void consistentTypeKeepsNameUniqueCountsStockAndFencesLease() throws IOException {
     Document page = Document.read(ROOT, "docs/use/consistent-types.md");
     run.typed(page.block("scripts/gramme types create"));
+    assertThat(run.typed(page.block("scripts/gramme put --type names stock")).subList(1, 3))
+        .map(Outcome::text)
+        .containsExactly("sold, 0 left\n", "sold out\n");
     List<Block> examples =
         Stream.of("Bucket<String> users", "Bucket<Integer> stock", "class Printer")
             .map(page::block)

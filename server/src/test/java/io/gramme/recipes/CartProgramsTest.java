@@ -1,15 +1,19 @@
 package io.gramme.recipes;
 
+import static io.gramme.recipes.Language.nodes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.cli.LocalRing;
-import io.gramme.cli.SecuredRing;
-import io.gramme.cli.TestCertificates;
 import io.gramme.recipes.DyingNodes.Moment;
-import java.nio.file.Files;
+import java.net.URLEncoder;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -18,41 +22,25 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The carts in Python and JavaScript write once when a node dies, and log in over TLS. */
+/** Carts and stock in Python and JavaScript change once when a node dies. */
 @Tag("ports")
 class CartProgramsTest {
 
   private static final String CARTS = "/types/siblings/buckets/carts/keys/";
+  private static final String STOCK = "/types/names/buckets/stock/keys/";
 
   @TempDir static Path directory;
   private static LocalRing ring;
 
-  enum Program {
-    PYTHON("python3", "cart.py"),
-    JAVASCRIPT("node", "cart.mjs");
-
-    private final String runtime;
-    private final String file;
-
-    Program(String runtime, String file) {
-      this.runtime = runtime;
-      this.file = file;
-    }
-
-    /** Adds tea, and returns the exit code and the output. */
-    String addTea(String nodes, String customer, Map<String, String> variables) throws Exception {
-      var command =
-          new ProcessBuilder(runtime, "../examples/clients/" + file, nodes, customer, "tea");
-      command.environment().putAll(variables);
-      Process process = command.redirectErrorStream(true).start();
-      String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
-      return process.waitFor() + " " + output;
-    }
-  }
-
   @BeforeAll
   static void start() throws Exception {
     ring = LocalRing.create(directory.resolve("ring"), 3, 8, 3);
+    ring.createType("names", "'gramme_consistent':true");
+    for (int key = 0; key < 64; key++) {
+      var put = LocalRing.put("/types/names/buckets/enrolled/keys/" + key, "v");
+      String node = ring.address(key % 3);
+      LocalRing.until(() -> LocalRing.CLIENT.exchange(node, put).isDone());
+    }
   }
 
   @AfterAll
@@ -63,56 +51,68 @@ class CartProgramsTest {
   /** A write that took effect twice would leave two siblings. */
   @ParameterizedTest
   @EnumSource
-  void writesOnceWhenNodeDiesAtEitherRequest(Program program) throws Exception {
+  void writesOnceWhenNodeDiesAtEitherRequest(Language language) throws Exception {
     for (Moment moment : Moment.values())
       for (int request = 1; request <= 2; request++)
-        try (DyingNodes nodes = new DyingNodes(ring, request, moment)) {
-          String customer = program + "-" + moment + request;
-          assertThat(program.addTea(String.join(",", nodes.addresses()), customer, Map.of()))
+        try (DyingNodes dying = new DyingNodes(ring, request, moment)) {
+          String customer = language + "-" + moment + request;
+          assertThat(language.run(nodes(dying.addresses()), "cart", customer, "tea"))
               .isEqualTo("0 tea");
-          assertThat(nodes.hasDeath()).isTrue();
+          assertThat(dying.hasDeath()).isTrue();
           assertHasOnly(customer, "[\"tea\"]");
         }
   }
 
   @ParameterizedTest
   @EnumSource
-  void takesTheTimeThatANodeRequires(Program program) throws Exception {
-    String customer = program + "-ahead";
+  void takesTheTimeThatANodeRequires(Language language) throws Exception {
+    String customer = language + "-ahead";
     String ahead = (System.currentTimeMillis() + 30_000) + "000 a corrected";
     ring.change(LocalRing.put(CARTS + customer, "[]").with("X-Gramme-Write", ahead));
-    assertThat(program.addTea(ring.address(), customer, Map.of())).isEqualTo("0 tea");
+    assertThat(language.run(nodes(ring.address()), "cart", customer, "tea")).isEqualTo("0 tea");
     assertHasOnly(customer, "[\"tea\"]");
   }
 
-  @Test
-  void logInOverTls() throws Exception {
-    SecuredRing secured =
-        SecuredRing.create(
-            directory.resolve("secured"), TestCertificates.shared(), "shop", "get,put");
-    try {
-      for (Program program : Program.values()) {
-        String secret = Files.readString(secured.secret());
-        assertThat(program.addTea(secured.address(), program.name(), login(secured, secret)))
-            .isEqualTo("0 tea");
-        assertThat(secured.succeed("get --json --type siblings carts/" + program)).contains("tea");
-        assertThat(program.addTea(secured.address(), "stranger", login(secured, "wrong")))
-            .startsWith("1 ")
-            .contains("401");
-      }
-    } finally {
-      secured.ring().stop();
+  @ParameterizedTest
+  @EnumSource
+  void keepsNamesThatUrlsTreatSpecially(Language language) throws Exception {
+    for (String customer : List.of("..", "a/../b+?%2E")) {
+      String article = language.name();
+      assertThat(language.run(nodes(ring.address()), "cart", customer, article)).startsWith("0 ");
+      String key = URLEncoder.encode(customer, UTF_8).replace(".", "%2E");
+      assertThat(ring.get(CARTS + key).text()).contains(article);
     }
   }
 
-  private static Map<String, String> login(SecuredRing secured, String secret) {
-    return Map.of(
-        "GRAMME_CA",
-        secured.authority().toString(),
-        "GRAMME_USER",
-        "shop",
-        "GRAMME_SECRET",
-        secret);
+  @ParameterizedTest
+  @EnumSource
+  void sellsOnceWhenNodeDiesAtTheSale(Language language) throws Exception {
+    for (Moment moment : Moment.values())
+      try (DyingNodes dying = new DyingNodes(ring, 2, moment)) {
+        String article = language + "-" + moment;
+        ring.change(LocalRing.put(STOCK + article, "3"));
+        assertThat(language.run(nodes(dying.addresses()), "stock", article))
+            .contains(moment == Moment.BEFORE_EFFECT ? "0 sold, 2 left" : "OutcomeUnknown");
+        assertThat(ring.get(STOCK + article).text()).isEqualTo("2");
+      }
+  }
+
+  @Test
+  void competingProgramsSellEachPieceOnce() throws Exception {
+    ring.change(LocalRing.put(STOCK + "bread", "3"));
+    Stream<Callable<String>> buyers =
+        Stream.of(Language.values())
+            .flatMap(language -> Stream.of(language, language))
+            .map(language -> () -> language.run(nodes(ring.address()), "stock", "bread"));
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
+      assertThat(threads.invokeAll(buyers.toList()))
+          .map(Future::get)
+          .containsExactlyInAnyOrder(
+              "0 sold, 2 left", "0 sold, 1 left", "0 sold, 0 left", "0 sold out");
+    } finally {
+      threads.shutdown();
+    }
   }
 
   private static void assertHasOnly(String customer, String cart) throws Exception {

@@ -1,6 +1,5 @@
 package io.gramme.recipes;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,8 +16,6 @@ import io.gramme.recipes.DyingNodes.Moment;
 import io.gramme.recipes.Sessions.Session;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -140,16 +137,12 @@ class RecipesTest {
 
   @Test
   void pythonRepeatsRenewalButNoIncrement() throws Exception {
-    Path program = Path.of("../examples/sessions/view.py");
     for (int request = 1; request <= 2; request++) {
       String id = "python-" + request;
       ring.send(LocalRing.put("/types/shop/buckets/sessions/keys/" + id, "ann"));
       try (DyingNodes nodes = new DyingNodes(ring, request, Moment.AFTER_EFFECT)) {
-        List<String> command = new ArrayList<>(List.of("python3", program.toString(), id));
-        command.addAll(List.of(nodes.addresses()));
-        Process python = new ProcessBuilder(command).redirectErrorStream(true).start();
-        assertThat(new String(python.getInputStream().readAllBytes(), UTF_8))
-            .contains("200 ann\n", request == 1 ? "200 1\n" : "the outcome is unknown");
+        assertThat(Language.PYTHON.run(Language.nodes(nodes.addresses()), "view", id))
+            .contains("200 ann\n", request == 1 ? "200 1" : "OutcomeUnknown: 503 not repeated");
       }
       assertThat(ring.get("/types/shop/buckets/requests/keys/" + id).text()).isEqualTo("1");
     }

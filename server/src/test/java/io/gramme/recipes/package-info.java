@@ -1,2 +1,2 @@
-/** The test of the programs in examples/sessions, on a ring whose nodes die. */
+/** The tests of the programs in examples/sessions and examples/clients, at nodes that die. */
 package io.gramme.recipes;

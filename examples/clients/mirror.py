@@ -4,37 +4,27 @@ import argparse
 import json
 import sqlite3
 import sys
-import time
 from base64 import b64decode
-from http.client import HTTPException
-from urllib.error import HTTPError
-from urllib.parse import urlencode
-from urllib.request import urlopen
+
+from gramme import Ring, Unavailable, expect
 
 parser = argparse.ArgumentParser(description="Keeps a copy of the bucket 'orders' in SQLite.")
 parser.add_argument("--once", action="store_true", help="end when no further change can be read")
 parser.add_argument("database")
-parser.add_argument("nodes", nargs="+", metavar="host:port")
 options = parser.parse_args()
+ring = Ring()
 
 
-def get(path, expected=(), **parameters):
-    """Returns the body, or None for an expected status. Retries a failed request at the next node."""
+def get(path, expected=(), **params):
+    """Returns the body, or None for an expected status. Without --once, it outlasts any outage."""
     while True:
-        url = f"http://{options.nodes[0]}/buckets/orders/{path}?{urlencode(parameters)}"
         try:
-            with urlopen(f"{url}&timeout=10000", timeout=30) as response:
-                return response.read()
-        except HTTPError as error:
-            if error.code in expected:
-                return None
-            if error.code < 500:
-                sys.exit(f"{error.code} {error.read().decode()}")
-            print(f"{options.nodes[0]}: {error}", file=sys.stderr)
-        except (OSError, HTTPException) as error:
-            print(f"{options.nodes[0]}: {error}", file=sys.stderr)
-        options.nodes.append(options.nodes.pop(0))
-        time.sleep(1)
+            response = ring.send("GET", f"/buckets/orders/{path}", params=params)
+            return None if response.status in expected else expect(response, 200).body
+        except Unavailable as error:
+            if options.once:
+                raise
+            print(error, file=sys.stderr)
 
 
 def parse(text):
