@@ -99,6 +99,12 @@ final class Namespaces implements AutoCloseable {
     return block + ".1." + (4 * node + 2);
   }
 
+  /** Lets the machine of the test reach the address for peers, through the cable for clients. */
+  void routeToPeersAddress(int node) {
+    // The route ends with its cable.
+    execute(List.of(), "ip", "route", "add", peersAddress(node), "via", clientsAddress(node));
+  }
+
   /** Whether TCP retries at least every second after a long disconnect. */
   boolean retriesSoon() {
     return retriesSoon;
@@ -124,6 +130,15 @@ final class Namespaces implements AutoCloseable {
     cut(
         plus(plus(plus(neighbour, "replace"), target), "lladdr", UNUSED_MAC, "nud", "permanent"),
         plus(plus(neighbour, "del"), target));
+  }
+
+  /** Kills the processes in the namespace of a node, which only this test can have started. */
+  void endProcesses(int node) {
+    console
+        .run(List.of("ip", "netns", "pids", name(node)))
+        .lines()
+        .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
+        .forEach(ProcessHandle::destroyForcibly);
   }
 
   /** Restores all connections. */
