@@ -27,7 +27,8 @@ record ManualTrialRestoreTest(DocumentationRun run) {
     run.typed("scripts/dev-cluster kill 3");
     try {
       HOSTS.forEach(number -> typeAt(number, String.join("; ", PAGE.block("id=").lines())));
-      awaitSuccess(PAGE.command("scripts/gramme status --cluster --node").replace("t1", host(1)));
+      Waiting.that("the trial ring is healthy")
+          .untilAsserted(() -> typeAt(1, PAGE.command("scripts/gramme status --cluster --run")));
       assertThat(run.typed("scripts/gramme get trial/erased --r 3" + AT_TRIAL).text())
           .contains("before");
       run.typed("scripts/gramme put trial/tried yes --w all" + AT_TRIAL);

@@ -74,7 +74,7 @@ class SecureStartTest {
 
     assertFails(4, "join " + token.substring(0, token.length() - 5), "cut or mistyped");
     assertFails(4, "join " + mistyped, "mistyped");
-    assertFails(4, "join " + misdirected, "another ring key");
+    assertFails(4, "join " + misdirected, "the token was not sent");
     assertFails(2, "join " + foreign, "another ring key");
 
     assertThat(ringKey(4)).isEqualTo(key).isNotEqualTo(ringKey(1));
@@ -176,8 +176,8 @@ class SecureStartTest {
     }
     HOSTS.await(1, page.command("scripts/gramme status --cluster --run"));
 
-    assertThat(HOSTS.typed(1, GRAMME + CART + " --run trial/run")).contains("milk");
-    assertThat(HOSTS.typed(2, GRAMME + "secure --run trial/run"))
+    assertThat(HOSTS.typed(1, "GRAMME_RUN=trial/run " + GRAMME + CART)).contains("milk");
+    assertThat(HOSTS.typed(2, "GRAMME_RUN=trial/run " + GRAMME + "secure"))
         .containsPattern("nodes +require(?s).*clients +require.*access +enforce");
     assertStrangerIsRefused(3, HOSTS.home(3).resolve("trial/data"));
     MEMBERS.forEach(host -> HOSTS.typed(host, page.command("scripts/gramme stop --run")));

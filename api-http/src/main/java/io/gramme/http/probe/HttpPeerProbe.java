@@ -331,6 +331,7 @@ public final class HttpPeerProbe implements AutoCloseable {
                 if (request.uri().getScheme().equals("https")) onFailure(hostPort, failure);
                 return Optional.empty();
               }
+              if (response.sslSession().isPresent()) scheme.onEncryptedResponse(hostPort);
               Optional<PeerResponse> read = read(response.statusCode(), response.body());
               Optional<NodeSelf> self =
                   request.uri().getPath().equals(SELF) ? selfIn(read) : Optional.empty();

@@ -73,6 +73,11 @@ final class PeerScheme {
       }
   }
 
+  /** A request over https has a response, as after the peer has received the ring key. */
+  void onEncryptedResponse(String hostPort) {
+    problems.remove(hostPort);
+  }
+
   /** A node without a certificate has received a response. */
   void onResponse(String hostPort, int status, boolean peerHasCertificate) {
     if (tls.isPresent()) return;
