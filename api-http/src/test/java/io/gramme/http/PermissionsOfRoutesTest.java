@@ -48,6 +48,9 @@ class PermissionsOfRoutesTest {
   /** Needs the certificate of a node. */
   private static final String NODE = "node";
 
+  /** Needs the operator. */
+  private static final String OPERATOR = "operator";
+
   /** Permissions to read, to change, to POST and to DELETE. A missing text is that before it. */
   private static final Map<String, String> SYSTEM =
       Map.ofEntries(
@@ -86,6 +89,14 @@ class PermissionsOfRoutesTest {
           Map.entry("/admin/transfers/pause", "observe operate"),
           Map.entry("/admin/transfers/resume", "observe operate"),
           Map.entry("/admin/security", "secure"),
+          Map.entry("/admin/security/ca", "user secure"),
+          Map.entry("/admin/security/key", "secure operator"),
+          Map.entry("/admin/security/token", "secure operator"),
+          Map.entry("/admin/security/join", "secure operator"),
+          Map.entry("/admin/security/rotate", "secure operator"),
+          Map.entry("/admin/security/enrolled", "operator secure"),
+          Map.entry("/internal/ring-keys", "node operator"),
+          Map.entry("/internal/enrol", "node open"),
           Map.entry("/admin/users", "secure"),
           Map.entry("/admin/users/remove", "secure"),
           Map.entry("/admin/users/secrets", "secure"),
@@ -285,11 +296,12 @@ class PermissionsOfRoutesTest {
         each -> {
           Set<Permission> needed = permissions(each.needed());
           access.add("least", each.on(), needed);
-          boolean isForNodes = each.needed().equals(NODE);
+          boolean isForNodes = List.of(NODE, OPERATOR).contains(each.needed());
+          if (isForNodes) access.add("least", GrantScope.ANY, Set.of(Permission.values()));
           assertThat(status(each.method(), each.path(), "least"))
               .as(each.toString())
               .isEqualTo(isForNodes ? 403 : 200);
-          if (each.path().startsWith("/internal/"))
+          if (each.path().startsWith("/internal/") || isForNodes)
             assertThat(status(Senders.request(each.method(), each.path(), true, "gramme:node:ann")))
                 .as(each.toString())
                 .isEqualTo(200);

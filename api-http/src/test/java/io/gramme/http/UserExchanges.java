@@ -89,7 +89,7 @@ final class UserExchanges {
         post("/admin/security", "{\"access\":\"on\"}", 400, PART + "use off, watch, enforce"),
         post("/admin/security", "{\"nodes\":\"speak\"}", 409, PART + "no certificate"),
         post("/admin/security", "{\"clients\":\"require\"}", 409, PART + "has no certificate"),
-        post("/admin/security", "{\"access\":\"enforce\"}", 409, PART + "clients can use http"),
+        post("/admin/security", "{\"access\":\"enforce\"}", 409, PART + "ann has no certificate"),
         with("DELETE /admin/users HTTP/1.1", 405, ANY));
   }
 }

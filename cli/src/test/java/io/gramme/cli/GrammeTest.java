@@ -135,7 +135,8 @@ class GrammeTest {
         "leave",
         "leave n2 n3",
         "replace n2",
-        "create",
+        "join",
+        "join h4",
         "plan --dance",
         "plan --node h1",
         "leave n2 --force"
@@ -148,8 +149,8 @@ class GrammeTest {
 
   @Test
   void returnsTwoWhenNodeFindsArgumentsInvalid() {
-    nodes.respond("POST h1:8098/admin/ring/join", 400, "'h4' is not host:port\n");
-    assertThat(run("join", "h4")).isEqualTo(2);
+    nodes.respond("POST h1:8098/admin/ring/changes", 400, "'h4' is not host:port\n");
+    assertThat(run("replace", "n2", "h4")).isEqualTo(2);
     assertThat(err.toString()).isEqualTo("'h4' is not host:port\n");
   }
 

@@ -35,6 +35,10 @@ class OperatorPortTest {
           "/admin/ring/",
           "/internal/self");
 
+  /** Also for clients, but this node has no certificate. */
+  private static final List<String> WITH_CERTIFICATE =
+      List.of("/admin/security/ca", "/internal/enrol");
+
   @AutoClose private static RunningServer server;
   private static int port;
 
@@ -71,7 +75,7 @@ class OperatorPortTest {
   @Test
   void servesOtherRoutesOnlyOnOperatorPort() {
     for (String path : server.paths()) {
-      if (FOR_CLIENTS.contains(path)) continue;
+      if (FOR_CLIENTS.contains(path) || WITH_CERTIFICATE.contains(path)) continue;
       for (String method : List.of("GET", "POST", "PUT", "DELETE")) {
         RawResponse response = server.send(method + " " + path + " HTTP/1.1\n\n");
         assertThat(response.status()).as(method + " " + path).isEqualTo(404);

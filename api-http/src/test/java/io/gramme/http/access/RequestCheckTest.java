@@ -66,14 +66,23 @@ class RequestCheckTest {
   void isOffWithoutLevels() {
     access.levels(NodeLevel.OFF, ClientLevel.ACCEPT, AccessLevel.OFF);
     assertThat(check.isOff()).isTrue();
-    access.levels(NodeLevel.SPEAK, ClientLevel.ACCEPT, AccessLevel.OFF);
-    assertThat(check.isOff()).isTrue();
-    access.levels(NodeLevel.REQUIRE, ClientLevel.ACCEPT, AccessLevel.OFF);
+    access.levels(NodeLevel.ACCEPT, ClientLevel.ACCEPT, AccessLevel.OFF);
     assertThat(check.isOff()).isFalse();
     access.levels(NodeLevel.OFF, ClientLevel.REQUIRE, AccessLevel.OFF);
     assertThat(check.isOff()).isFalse();
     access.levels(NodeLevel.OFF, ClientLevel.ACCEPT, AccessLevel.WATCH);
     assertThat(check.isOff()).isFalse();
+  }
+
+  @Test
+  void givesRingKeyOfOpenRingOnlyToOperator() {
+    access.levels(NodeLevel.ACCEPT, ClientLevel.ACCEPT, AccessLevel.OFF);
+    for (String path : List.of("/admin/security/key", "/admin/security/token")) {
+      assertThat(status(Senders.request("POST", path, false, ""))).isEqualTo(426);
+      assertThat(status(Senders.request("POST", path))).isEqualTo(401);
+      assertThat(status(Senders.request("POST", path, Senders.as("shop")))).isEqualTo(403);
+      assertThat(status(Senders.request("POST", path, Senders.as("operator")))).isEqualTo(200);
+    }
   }
 
   private void forgetLevels(Access.Status status, NodeLevel nodes) {
@@ -98,7 +107,8 @@ class RequestCheckTest {
     assertThat(status(Senders.request("GET", "/health/ready", false, ""))).isEqualTo(200);
     assertThat(status(certified("/internal/self", "gramme:node:ann"))).isEqualTo(200);
     assertThat(status(certified("/internal/replica", "gramme:node:new"))).isEqualTo(403);
-    assertThat(status(certified("/admin/ring", "gramme:node:ann"))).isEqualTo(503);
+    assertThat(status(certified("/admin/ring", "gramme:node:ann"))).isEqualTo(200);
+    assertThat(status(certified("/admin/ring", "gramme:node:new"))).isEqualTo(503);
     String commit = "/admin/ring/commit";
     assertThat(status(Senders.request("POST", commit, Senders.as("operator")))).isEqualTo(200);
     assertThat(
@@ -123,15 +133,15 @@ class RequestCheckTest {
 
   /** A member with a lost disk would pass a forged ring on to its peers. */
   @Test
-  void acceptsOnlyCreateAndJoinFromStrangersAtNodeWithCertificateAndWithoutRing() {
+  void acceptsNoChangeFromStrangersAtNodeWithCertificateAndWithoutRing() {
     forgetLevels(Access.Status.NO_RING, NodeLevel.SPEAK);
     for (String path :
         List.of("/internal/ring", "/internal/cut", "/admin/ring/changes", "/admin/transfers/pause"))
       assertThat(status(Senders.request("POST", path))).as(path).isEqualTo(503);
     assertThat(status(Senders.request("POST", "/internal/ring", true, "gramme:node:new")))
         .isEqualTo(200);
-    assertThat(status(Senders.request("POST", "/admin/ring/create"))).isEqualTo(200);
-    assertThat(status(Senders.request("POST", "/admin/ring/join"))).isEqualTo(200);
+    assertThat(status(Senders.request("POST", "/admin/ring/create"))).isEqualTo(503);
+    assertThat(status(Senders.request("POST", "/admin/ring/join"))).isEqualTo(503);
     assertThat(status(Senders.request("GET", "/internal/self"))).isEqualTo(200);
   }
 
@@ -187,9 +197,10 @@ class RequestCheckTest {
   }
 
   @Test
-  void acceptsNodesOnlyUnderInternal() {
-    assertThat(status(certified(KEY, "gramme:node:ann"))).isEqualTo(401);
-    assertThat(status(certified("/admin/members", "gramme:node:ann"))).isEqualTo(401);
+  void acceptsOnlyMembersAsOperator() {
+    assertThat(status(certified(KEY, "gramme:node:ann"))).isEqualTo(200);
+    assertThat(status(certified(KEY, "gramme:node:new"))).isEqualTo(401);
+    assertThat(status(certified("/admin/members", "gramme:node:new"))).isEqualTo(401);
     assertThat(status(certified("/internal/replica", "gramme:node:ann"))).isEqualTo(200);
   }
 

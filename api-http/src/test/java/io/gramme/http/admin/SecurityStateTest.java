@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.cluster.access.AccessLevel;
 import io.gramme.cluster.access.ClientLevel;
-import io.gramme.cluster.access.GrantScope;
 import io.gramme.cluster.access.NodeLevel;
-import io.gramme.cluster.access.Permission;
 import io.gramme.documents.AccessCounts;
 import io.gramme.documents.Documents;
 import io.gramme.documents.NodeSelf;
@@ -16,7 +14,6 @@ import io.gramme.http.admin.SecurityState.MemberState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class SecurityStateTest {
@@ -55,21 +52,20 @@ class SecurityStateTest {
   }
 
   @Test
-  void rejectsEnforceInThreeCases() {
-    access.levels(NodeLevel.ACCEPT, ClientLevel.ACCEPT, AccessLevel.WATCH);
+  void rejectsEnforceBeforeWatchAndAfterRefusedRequests() {
+    access.levels(NodeLevel.ACCEPT, ClientLevel.ACCEPT, AccessLevel.OFF);
     List<String> reasons = state(ANN, member("bob", 3)).blockers(AccessLevel.ENFORCE, false);
-    assertThat(reasons).hasSize(3);
-    assertThat(reasons.get(0)).startsWith("clients can use http");
-    assertThat(reasons.get(1)).startsWith("no user has the permission secure");
-    assertThat(reasons.get(2)).contains("3 requests");
+    assertThat(reasons).hasSize(2);
+    assertThat(reasons.get(0)).contains("secure access watch");
+    assertThat(reasons.get(1)).contains("3 requests");
   }
 
   @Test
   void ignoresOnlyRefusedRequestsIfForced() {
-    access.levels(NodeLevel.ACCEPT, ClientLevel.REQUIRE, AccessLevel.WATCH);
-    SecurityState withoutUser = state(member("ann", 3));
-    assertThat(withoutUser.blockers(AccessLevel.ENFORCE, true)).hasSize(1);
-    access.add("ops", GrantScope.ANY, Set.of(Permission.SECURE));
+    access.levels(NodeLevel.ACCEPT, ClientLevel.ACCEPT, AccessLevel.WATCH);
+    assertThat(
+            state(ANN, MemberState.unreachable("cat", false)).blockers(AccessLevel.ENFORCE, true))
+        .hasSize(1);
     assertThat(state(member("ann", 3)).blockers(AccessLevel.ENFORCE, false)).hasSize(1);
     assertThat(state(member("ann", 3)).blockers(AccessLevel.ENFORCE, true)).isEmpty();
   }

@@ -11,7 +11,6 @@ import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.Patience;
 import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.LocalFile;
-import io.gramme.cli.terminal.Program;
 import io.gramme.cluster.tls.JoinToken;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Endpoint;
@@ -257,21 +256,7 @@ public final class RingCommands {
         summary,
         example,
         arguments,
-        (session, parsed) -> stage(session, change.of(parsed)),
-        tree -> tree.path("done").asText("Done.").lines().toList());
-  }
-
-  /** A node that is down cannot delete its copy of the ring key. */
-  private static NodeResponse stage(NodeSession session, ObjectNode change)
-      throws NodeUnreachableException {
-    NodeResponse staged = session.post(STAGED, change);
-    boolean mayBeDown = List.of("replace", "force-remove").contains(change.path("change").asText());
-    if (!staged.isDone() || !mayBeDown) return staged;
-    if (!session.get("/internal/self").tree().path("tls").has("ring_keys")) return staged;
-    return staged.with(
-        "done",
-        "%s\nThe disk of %s can keep the ring key. If others can get it, run after the commit: %s secure rotate"
-            .formatted(
-                staged.tree().path("done").asText(), change.path("node").asText(), Program.NAME));
+        (session, parsed) -> session.post(STAGED, change.of(parsed)),
+        Action::confirmation);
   }
 }

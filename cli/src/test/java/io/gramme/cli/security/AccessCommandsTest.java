@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("cluster")
 class AccessCommandsTest {
 
+  private static final String CA = "GET h1:8098/admin/security/ca";
   private static final String LEVELS =
       """
       {"nodes":"speak","clients":"accept","access":"off",
@@ -82,6 +83,7 @@ class AccessCommandsTest {
   @Test
   void showsLevelsWithMembersThatBlockTheNextOne() {
     runner.nodes.respond("GET h1:8098/admin/security", 200, LEVELS);
+    runner.nodes.respond(CA, 200, "{\"fingerprints\":[\"ab12\"]}");
     assertThat(runner.run("secure")).isZero();
     assertThat(runner.out())
         .isEqualTo(
@@ -97,27 +99,22 @@ class AccessCommandsTest {
             Requests without TLS in the last hour: 12, from 10.0.0.5, 10.0.0.6
             Requests that access enforce rejects, in the last hour: 3. The audit log lists them.
             Counted since 2026-12-23T10:00:00Z by n1, and not by n3.
-            Next, when nothing blocks it: scripts/gramme secure nodes require
+            SHA-256 of the CA: ab12
+            Next: scripts/gramme secure access watch
             """);
   }
 
   @Test
-  void proposesNoLaterStepWhileFirstOneIsBlocked() {
-    String open = LEVELS.replace("[\"n3 has no certificate\"]", "[]");
-    runner.nodes.respond("GET h1:8098/admin/security", 200, open);
-    assertThat(runner.run("secure")).isZero();
-    assertThat(runner.out()).endsWith("nodes require\n").doesNotContain("secure clients");
-  }
-
-  @Test
   void proposesCertificatesWhenNoMemberHasOne() {
+    runner.nodes.respond(CA, 409, "{\"refused\":[\"this node has no certificate\"]}");
     runner.nodes.respond(
         "GET h1:8098/admin/security",
         200,
         "{\"nodes\":\"off\",\"clients\":\"accept\",\"access\":\"off\",\"members\":[{\"node\":\"n1\","
             + "\"reachable\":true,\"level\":\"off\"}]}");
     assertThat(runner.run("secure")).isZero();
-    assertThat(runner.out()).endsWith("Next: scripts/gramme cert ca\n");
+    assertThat(runner.out())
+        .endsWith("Next: give all nodes one gramme.tls.ring-key-file, and restart them in turn.\n");
   }
 
   @Test

@@ -43,6 +43,11 @@ public final class RingAdminService implements RingAdmin {
 
   static final String NEXT = "next, on any member: plan, then commit";
 
+  private static final String ROTATE =
+      ". The old disk can keep the ring key. If others can get it, then run: "
+          + Installation.PROGRAM
+          + " secure rotate";
+
   /** Shorter than the time that the creator of a ring waits for a response. */
   private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(1);
 
@@ -137,8 +142,7 @@ public final class RingAdminService implements RingAdmin {
     Change change = changeOf(request);
     return keeper
         .order((deadline, replyTo) -> new RingProtocol.Stage(change, deadline, replyTo))
-        .thenCompose(
-            reply -> withRisk(change, reply.result(staged -> staged("staged: " + change))));
+        .thenCompose(reply -> withRisk(change, reply.result(staged -> staged("", change))));
   }
 
   private static Change changeOf(MembershipRequest request) {
@@ -173,16 +177,14 @@ public final class RingAdminService implements RingAdmin {
         .order(
             (deadline, replyTo) ->
                 new RingProtocol.StageNewcomer(change, newNode, support, deadline, replyTo))
-        .thenCompose(
-            reply -> withRisk(change, reply.result(staged -> staged("staged: " + change))));
+        .thenCompose(reply -> withRisk(change, reply.result(staged -> staged("", change))));
   }
 
   /** A removal that harms consistent types or change feeds says so before its confirmation. */
   private CompletionStage<AdminResult> withRisk(Change change, AdminResult result) {
-    boolean canLoseNode = change instanceof Change.ForceRemove || change instanceof Change.Replace;
     boolean hasRisk =
-        canLoseNode && catalog().hasConsistentTypes()
-            || (canLoseNode || change instanceof Change.Leave) && catalog().hasFeeds();
+        canLoseNode(change) && catalog().hasConsistentTypes()
+            || (canLoseNode(change) || change instanceof Change.Leave) && catalog().hasFeeds();
     if (!(result instanceof AdminResult.Done) || !hasRisk) return done(result);
     return keeper
         .ask(RingProtocol.GetPlan::new)
@@ -194,14 +196,22 @@ public final class RingAdminService implements RingAdmin {
                     .filter(RingProtocol.Planned.class::isInstance)
                     .flatMap(outcome -> checks.riskOfRemoval(planOf(outcome)))
                     .<AdminResult>map(
-                        risk ->
-                            new AdminResult.Done(
-                                staged("warning: " + risk + "; staged: " + change)))
+                        risk -> new AdminResult.Done(staged("warning: " + risk + "; ", change)))
                     .orElse(result));
   }
 
-  private static Confirmation staged(String what) {
-    return new Confirmation(what + "; nothing moves yet; " + NEXT);
+  private static boolean canLoseNode(Change change) {
+    return change instanceof Change.ForceRemove || change instanceof Change.Replace;
+  }
+
+  private Confirmation staged(String warning, Change change) {
+    // A node that is down cannot delete its copy of the ring key.
+    boolean leavesKey =
+        canLoseNode(change)
+            && dependencies.view().tls().flatMap(tls -> tls.certificates().signer()).isPresent();
+    return new Confirmation(
+        "%sstaged: %s; nothing moves yet; %s%s"
+            .formatted(warning, change, NEXT, leavesKey ? ROTATE : ""));
   }
 
   @Override

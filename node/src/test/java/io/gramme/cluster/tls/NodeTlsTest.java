@@ -2,11 +2,7 @@ package io.gramme.cluster.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.gramme.cluster.access.NodeLevel;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.config.SettingRefusedException;
@@ -20,7 +16,6 @@ import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -32,7 +27,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 class NodeTlsTest {
 
@@ -211,27 +205,6 @@ class NodeTlsTest {
     tls.receive(sessionWith(cat), self("bob"));
     assertThat(tls.level()).isNotEqualTo(NEWER);
     assertThat(tls.report(BOB)).isEmpty();
-  }
-
-  @Test
-  void proposesEncryptionWhenAllMembersHaveCertificates() {
-    ListAppender<ILoggingEvent> log = new ListAppender<>();
-    log.list = new CopyOnWriteArrayList<>();
-    log.start();
-    Logger logger = (Logger) LoggerFactory.getLogger(NodeTls.class);
-    logger.addAppender(log);
-    try {
-      tls.begin(ANN, RING);
-      tls.adopt(ACCEPT);
-      tls.receive(sessionWith(bob), self("bob", ACCEPT));
-      await()
-          .until(
-              () ->
-                  log.list.stream()
-                      .anyMatch(it -> it.getMessage().contains("gramme secure nodes speak")));
-    } finally {
-      logger.detachAppender(log);
-    }
   }
 
   @Test

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import io.gramme.cluster.access.NodeLevel;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.ringstate.MemberSupport;
+import io.gramme.cluster.ringstate.MembershipStatus;
 import io.gramme.cluster.ringstate.Nodes;
 import io.gramme.cluster.ringstate.RingDelta;
 import io.gramme.cluster.ringstate.RingState;
@@ -15,6 +16,7 @@ import io.gramme.cluster.tls.RingLevel;
 import io.gramme.cluster.tls.TestAuthority;
 import io.gramme.cluster.tls.TlsReport;
 import io.gramme.config.Configuration;
+import io.gramme.config.Exposure;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
@@ -152,6 +154,37 @@ class SteppedNodeLevelsTest {
   }
 
   @Test
+  void risesByItselfWhenAllMembersHaveCertificates() {
+    view.publishMembershipStatus(new MembershipStatus(MembershipStatus.Kind.MEMBER, ""));
+    levels.raise();
+    assertThat(tls.level()).isEqualTo(ACCEPT);
+
+    report(ACCEPT, 0);
+    levels.raise();
+    assertThat(tls.level()).isEqualTo(SPEAK);
+  }
+
+  @Test
+  void keepsLevelThatOperatorOfOpenRingHasChosen() {
+    view.publishMembershipStatus(new MembershipStatus(MembershipStatus.Kind.MEMBER, ""));
+    RingLevel chosen = SPEAK.chosen(NodeLevel.ACCEPT);
+    report(chosen, 0);
+
+    levels.raise();
+
+    assertThat(tls.level()).isEqualTo(chosen);
+  }
+
+  @Test
+  void closedNodeLowersNoLevel() {
+    view.publishExposure(new Exposure(List.of(), true, true));
+    report(SPEAK, 1);
+
+    assertThat(blockers(NodeLevel.ACCEPT))
+        .containsExactly("ann lacks gramme.open = true, which lower levels need");
+  }
+
+  @Test
   void changesByOneStep() {
     report(ACCEPT, 0);
     assertThat(levels.change(NodeLevel.REQUIRE).toCompletableFuture().join())
@@ -164,9 +197,9 @@ class SteppedNodeLevelsTest {
   void changeCompletesWhenMemberHasAdoptedIt() {
     report(ACCEPT, 0);
     CompletableFuture<AdminResult> change = levels.change(NodeLevel.SPEAK).toCompletableFuture();
-    assertThat(tls.level()).isEqualTo(SPEAK);
+    assertThat(tls.level().level()).isEqualTo(NodeLevel.SPEAK);
     assertThat(change).isNotDone();
-    report(SPEAK, 0);
+    report(tls.level(), 0);
     assertThat(change.join()).isInstanceOf(AdminResult.Done.class);
   }
 }
