@@ -244,14 +244,15 @@ groups:
           runbook_url: docs/operate/monitor.md#grammefilesnearlimit
 
       - alert: GrammeBackupOld
-        # A node without gramme.backup.dir has no such metric. Without a backup, the age is +Inf.
+        # Without a backup, the age is +Inf. A node on a network reports that after its first two days,
+        # also without gramme.backup.dir.
         expr: gramme_backup_age_seconds > 2 * 24 * 3600
         for: 1h
         labels:
           severity: warning
         annotations:
           summary: 'A Gramme node has no recent backup.'
-          description: '{{ $labels.instance }} has no backup of the last two days. If all replicas of a key are lost, nothing restores its later writes. Back up the node: scripts/gramme --node {{ $labels.instance }} backup'
+          description: '{{ $labels.instance }} has no backup of the last two days. If all replicas of a key are lost, nothing restores its later writes. Set gramme.backup.dir and gramme.backup.at, or find out why the backups fail: scripts/gramme --node {{ $labels.instance }} status --cluster'
           runbook_url: docs/operate/monitor.md#grammebackupold
 
       - alert: GrammeCertificateExpires

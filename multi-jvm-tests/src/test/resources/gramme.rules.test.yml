@@ -211,7 +211,22 @@ tests:
           - exp_labels: {severity: warning, job: gramme, instance: n1}
             exp_annotations:
               summary: 'A Gramme node has no recent backup.'
-              description: 'n1 has no backup of the last two days. If all replicas of a key are lost, nothing restores its later writes. Back up the node: scripts/gramme --node n1 backup'
+              description: 'n1 has no backup of the last two days. If all replicas of a key are lost, nothing restores its later writes. Set gramme.backup.dir and gramme.backup.at, or find out why the backups fail: scripts/gramme --node n1 status --cluster'
+              runbook_url: docs/operate/monitor.md#grammebackupold
+
+  - name: a node on a network without gramme.backup.dir begins to report an infinite age
+    interval: 1m
+    input_series:
+      - {series: 'gramme_backup_age_seconds{job="gramme",instance="n1"}', values: '_x90 Inf+0x70'}
+    alert_rule_test:
+      - {eval_time: 145m, alertname: GrammeBackupOld, exp_alerts: []}
+      - eval_time: 155m
+        alertname: GrammeBackupOld
+        exp_alerts:
+          - exp_labels: {severity: warning, job: gramme, instance: n1}
+            exp_annotations:
+              summary: 'A Gramme node has no recent backup.'
+              description: 'n1 has no backup of the last two days. If all replicas of a key are lost, nothing restores its later writes. Set gramme.backup.dir and gramme.backup.at, or find out why the backups fail: scripts/gramme --node n1 status --cluster'
               runbook_url: docs/operate/monitor.md#grammebackupold
 
   - name: a backup becomes older than two days, and the next one ends the alert
@@ -226,7 +241,7 @@ tests:
           - exp_labels: {severity: warning, job: gramme, instance: n1}
             exp_annotations:
               summary: 'A Gramme node has no recent backup.'
-              description: 'n1 has no backup of the last two days. If all replicas of a key are lost, nothing restores its later writes. Back up the node: scripts/gramme --node n1 backup'
+              description: 'n1 has no backup of the last two days. If all replicas of a key are lost, nothing restores its later writes. Set gramme.backup.dir and gramme.backup.at, or find out why the backups fail: scripts/gramme --node n1 status --cluster'
               runbook_url: docs/operate/monitor.md#grammebackupold
       - {eval_time: 85m, alertname: GrammeBackupOld, exp_alerts: []}
 

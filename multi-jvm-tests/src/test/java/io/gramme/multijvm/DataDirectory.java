@@ -1,11 +1,15 @@
 package io.gramme.multijvm;
 
+import com.google.common.hash.Hashing;
+import com.google.common.io.MoreFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -44,6 +48,15 @@ record DataDirectory(Path root) {
     return field("clean").equals("true");
   }
 
+  /** The secret of the operator on the node's host. */
+  String operatorSecret() {
+    try {
+      return Files.readString(root.resolve("access").resolve("operator")).strip();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /** Deletes the directory. */
   void wipe() {
     if (Files.notExists(root)) return;
@@ -62,6 +75,20 @@ record DataDirectory(Path root) {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** The SHA-256 of each file, and an empty text for each folder. */
+  Map<Path, String> content() throws IOException {
+    Map<Path, String> content = new TreeMap<>();
+    try (Stream<Path> all = Files.walk(root)) {
+      for (Path each : all.toList())
+        content.put(
+            root.relativize(each),
+            Files.isDirectory(each)
+                ? ""
+                : MoreFiles.asByteSource(each).hash(Hashing.sha256()).toString());
+    }
+    return content;
   }
 
   /** The folders with outdated data that the node has moved aside. */

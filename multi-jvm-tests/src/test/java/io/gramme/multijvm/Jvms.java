@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -46,6 +47,7 @@ final class Jvms
   private List<String> options = List.of();
   private Set<Integer> levelDbNodes = Set.of();
   private Supplier<NodeClasses> version = NodeClasses::ofThisBuild;
+  private Optional<IssuedCertificates> certificates = Optional.empty();
   private int processors = 1;
   private boolean isShared;
   private boolean hasRedisPort;
@@ -121,6 +123,12 @@ final class Jvms
    */
   Jvms withProcessors(int count) {
     processors = count;
+    return this;
+  }
+
+  /** This cluster with a certificate for each node from its first start. */
+  Jvms withCertificates(IssuedCertificates issued) {
+    certificates = Optional.of(issued);
     return this;
   }
 
@@ -222,8 +230,14 @@ final class Jvms
   private boolean hasRing(String addresses) {
     if (nodes.get(0).self().get("ring_epoch") instanceof Number epoch && epoch.longValue() > 0)
       return true;
-    StoreClient first = nodes.get(0).client();
-    return first.post("/admin/ring/found", "{\"members\":[" + addresses + "]}").status() == FOUNDED;
+    NodeProcess first = nodes.get(0);
+    // A node with a certificate receives a ring only from its operator.
+    StoreClient client =
+        certificates
+            .map(it -> RingUser.operatorOf(first, it.trusted()).at(first))
+            .orElse(first.client());
+    return client.post("/admin/ring/found", "{\"members\":[" + addresses + "]}").status()
+        == FOUNDED;
   }
 
   /** Waits until all running members are ready, reach each other, and form one Pekko cluster. */
@@ -357,6 +371,7 @@ final class Jvms
               + "\"");
     }
     List<String> lines = new ArrayList<>(settings);
+    certificates.map(IssuedCertificates::setting).ifPresent(lines::add);
     lines.add("gramme.node.id = n" + number);
     lines.add("gramme.data-dir = \"" + folder.resolve("data").toAbsolutePath() + "\"");
     lines.add("gramme.http.port = " + ports.http(number - 1));

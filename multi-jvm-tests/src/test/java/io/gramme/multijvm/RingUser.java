@@ -2,6 +2,7 @@ package io.gramme.multijvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.cluster.access.User;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -20,6 +21,11 @@ record RingUser(String name, String secret, SSLContext trusted) {
     return new RingUser("nobody", "", trusted);
   }
 
+  /** The operator on the host of a node, whose secret only that node accepts. */
+  static RingUser operatorOf(NodeProcess node, SSLContext trusted) {
+    return new RingUser(User.OPERATOR.name(), node.disk().operatorSecret(), trusted);
+  }
+
   StoreClient at(NodeProcess node) {
     return node.client().as(name, secret, trusted);
   }
@@ -36,8 +42,12 @@ record RingUser(String name, String secret, SSLContext trusted) {
         node,
         "/admin/grants",
         "{\"user\":\"%s\",\"permissions\":[%s],\"on\":\"any\"}".formatted(other, permissions));
-    return new RingUser(
-        other, added.body().replaceFirst(".*\"secret\":\"([^\"]+)\".*", "$1"), trusted);
+    return new RingUser(other, secretIn(added), trusted);
+  }
+
+  /** The secret in the response that has added a user. */
+  static String secretIn(NodeResponse added) {
+    return added.body().replaceFirst(".*\"secret\":\"([^\"]+)\".*", "$1");
   }
 
   void remove(NodeProcess node, String other) {

@@ -65,6 +65,8 @@ public record BackupState(
    * @param bytesKept the size of all its files
    * @param pruned the number of deleted old backups
    * @param repairPending whether the node had lost data, and was not repaired yet
+   * @param receiving true if that repair was the first one of a new node, which has lost nothing;
+   *     absent otherwise
    * @param replicasFilled whether the node knew that no replica of a higher {@code n_val} lacks
    *     keys
    * @param filledDigest equal for nodes that knew the same replicas to be filled; absent if the
@@ -80,12 +82,14 @@ public record BackupState(
       Optional<Long> compactionsPausedMicros,
       Optional<Long> pruned,
       Optional<Boolean> repairPending,
+      Optional<Boolean> receiving,
       Optional<Boolean> replicasFilled,
       Optional<String> filledDigest,
       Optional<Long> ofOtherHistories) {
 
     static final Result NONE =
         new Result(
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),

@@ -232,12 +232,10 @@ public final class Node {
   }
 
   /**
-   * Changes the limits of requests, background work, transfers and backups. All other settings stay
-   * until the next start.
-   *
-   * @param backupBytesPerSecond the maximum rate of backups
+   * Changes the limits of requests, background work, transfers and backups, and the schedule of
+   * backups. All other settings stay until the next start.
    */
-  public void apply(NodeSettings settings, long backupBytesPerSecond) {
+  public void apply(NodeSettings settings, BackupSettings backup) {
     NodeSettings.Requests requests = settings.requests();
     actors
         .coordinators()
@@ -245,7 +243,7 @@ public final class Node {
             new Coordinators.ChangeLimits(requests.inFlightLimit(), requests.bytesInFlightLimit()));
     actors.admission().tell(new Admission.ChangeBounds(ActorFactory.bounds(settings.admission())));
     actors.transfers().tell(new Transfers.ChangeLimit(settings.transfers().concurrentLimit()));
-    services.changeBackupRate(backupBytesPerSecond);
+    services.changeBackups(backup);
     services.changeLatencyTarget(settings.admission().latencyTarget());
   }
 

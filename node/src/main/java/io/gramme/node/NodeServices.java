@@ -1,11 +1,15 @@
 package io.gramme.node;
 
 import io.gramme.config.BackupSettings;
+import io.gramme.documents.MemberStatus;
 import io.gramme.platform.stats.Metric;
 import io.gramme.service.NodeView;
 import io.gramme.service.ProtobufPort;
+import io.gramme.service.backup.BackupDuty;
 import io.gramme.service.backup.BackupService;
 import io.gramme.service.backup.Backups;
+import io.gramme.service.backup.nightly.NightlyBackups;
+import io.gramme.service.backup.run.NodeLink;
 import io.gramme.service.bulk.BulkRecords;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.data.KeyValue;
@@ -35,6 +39,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -68,6 +73,7 @@ public final class NodeServices {
   private final MetricSource metrics;
   private final PauseMonitor pauses;
   private final BackupService backups;
+  private final NightlyBackups nightly;
   private final BulkRecords bulk;
   private final ClientReport clients;
   private final OverviewService overview;
@@ -103,6 +109,9 @@ public final class NodeServices {
     overview = services.overview(admin, report);
     ProtectionUpkeep upkeep = services.upkeep(access, nodeLevels, admin);
     system.scheduler().scheduleWithFixedDelay(SAMPLES, SAMPLES, upkeep::check, blocking);
+    nightly =
+        new NightlyBackups(
+            new NightlyBackups.Sources(node.self().id(), view, admin, overview, backups), backup);
     ringAdmin = services.ringAdmin(admin, overview, upkeep);
     metrics = services.metrics();
     pauses = PauseMonitor.start(node.stats());
@@ -142,6 +151,8 @@ public final class NodeServices {
     scheduler.scheduleWithFixedDelay(SAMPLES, DISK_SAMPLES, () -> readDisk(report), blocking);
     for (DataDirectory each : List.of(node.directory(), node.hints()))
       scheduler.scheduleWithFixedDelay(Duration.ZERO, SAMPLES, each.writes()::check, blocking);
+    BackupDuty duty = new BackupDuty(node.settings().dataDirectory(), node.directory(), view);
+    scheduler.scheduleWithFixedDelay(SAMPLES, SAMPLES, duty::check, blocking);
     File disk = node.settings().dataDirectory().toFile();
     scheduler.scheduleWithFixedDelay(
         Duration.ZERO, SAMPLES, () -> report.readFreeSpace(disk.getUsableSpace()), blocking);
@@ -234,8 +245,14 @@ public final class NodeServices {
     view.reports().publishRedisPort(port);
   }
 
-  void changeBackupRate(long bytesPerSecond) {
-    backups.changeRate(bytesPerSecond);
+  /** Begins the nightly backups. The links reach the HTTP ports of members, also of this node. */
+  public void startNightlyBackups(Function<MemberStatus, NodeLink> links) {
+    nightly.start(links);
+  }
+
+  void changeBackups(BackupSettings backup) {
+    backups.changeRate(backup.bytesPerSecond());
+    nightly.change(backup);
   }
 
   void changeLatencyTarget(Duration target) {
@@ -245,6 +262,7 @@ public final class NodeServices {
   /** Stops the threads of the services. */
   void close() {
     pauses.close();
+    nightly.stop();
     backups.stop();
   }
 }

@@ -1,6 +1,7 @@
 package io.gramme.service;
 
 import io.gramme.cluster.liveness.NodeDescriptor;
+import io.gramme.documents.overview.BackupSchedule;
 import io.gramme.platform.admission.AdmissionView;
 import io.gramme.repair.reaping.TombstonesView;
 import io.gramme.repair.transfer.TransfersView;
@@ -8,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * The state that a node only reports, in its status and its metrics. No request for data depends on
@@ -22,6 +24,8 @@ public final class NodeReports {
   private volatile AdmissionView admission;
   private volatile TransfersView transfers = TransfersView.NONE;
   private volatile Optional<Instant> newestBackup = Optional.empty();
+  private volatile Optional<Instant> backupDuty = Optional.empty();
+  private volatile Supplier<Optional<BackupSchedule>> backupSchedule = Optional::empty;
   private volatile ProtobufPort protobufPort = ProtobufPort.CLOSED;
   private volatile Optional<Integer> redisPort = Optional.empty();
 
@@ -94,6 +98,24 @@ public final class NodeReports {
    */
   public Optional<Instant> newestBackup() {
     return newestBackup;
+  }
+
+  public void publishBackupDuty(Instant since) {
+    backupDuty = Optional.of(since);
+  }
+
+  /** The time since which this node should have backups; empty unless it is on a network. */
+  public Optional<Instant> backupDuty() {
+    return backupDuty;
+  }
+
+  public void publishBackupSchedule(Supplier<Optional<BackupSchedule>> source) {
+    backupSchedule = source;
+  }
+
+  /** Empty unless this node has a time and a directory for nightly backups. */
+  public Optional<BackupSchedule> backupSchedule() {
+    return backupSchedule.get();
   }
 
   public void publishProtobufPort(ProtobufPort now) {

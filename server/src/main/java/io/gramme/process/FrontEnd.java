@@ -18,6 +18,7 @@ import io.gramme.http.OperatorPort;
 import io.gramme.http.admin.SecurityServices;
 import io.gramme.http.probe.HttpKeyClient;
 import io.gramme.http.probe.HttpPeerProbe;
+import io.gramme.http.probe.MemberLink;
 import io.gramme.http.probe.PeerClocks;
 import io.gramme.http.route.Services;
 import io.gramme.node.Node;
@@ -117,6 +118,7 @@ record FrontEnd(
       // A node that is ready over HTTP serves all its ports.
       openBinaryPorts(node, settings, shared);
       openHttp(node, settings, shared);
+      node.services().startNightlyBackups(member -> new MemberLink(peers, member));
       node.onPortsOpen();
     } catch (CompletionException | SettingRefusedException e) {
       node.stop();

@@ -3,6 +3,7 @@ package io.gramme.process;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import io.gramme.cluster.tls.Certificates;
+import io.gramme.config.BackupSettings;
 import io.gramme.config.ConfigReader;
 import io.gramme.config.Configuration;
 import io.gramme.config.DeprecatedSettings;
@@ -186,6 +187,7 @@ public final class NodeProgram {
         .ifPresent(it -> folder.writeUsesTokens(it.isNew()));
     List<String> warnings = new ArrayList<>(Configuration.pathWarnings(config));
     http.reapingWarning(settings.repair().tombstones().reapDelay()).ifPresent(warnings::add);
+    BackupSettings.from(config).warning().ifPresent(warnings::add);
     warnings.forEach(LOG::warn);
     // The certificates have logged it.
     certificates.flatMap(Certificates::fault).ifPresent(warnings::add);

@@ -44,6 +44,8 @@ final class ReloadedSettings implements SettingsReload {
           "gramme.admission.min-slices-per-second",
           "gramme.admission.max-slices-per-second",
           "gramme.transfers.concurrent-limit",
+          "gramme.backup.at",
+          "gramme.backup.keep",
           "gramme.backup.bytes-per-second");
 
   private final Supplier<Config> source;
@@ -100,8 +102,8 @@ final class ReloadedSettings implements SettingsReload {
     List<String> applied = differences(before, merged);
     if (applied.contains("gramme.log.level")) LogSettings.applyLevel(merged);
     NodeSettings settings = NodeSettings.from(merged);
-    long backupRate = BackupSettings.from(merged).bytesPerSecond();
-    if (!applied.isEmpty()) node.ifPresent(it -> it.apply(settings, backupRate));
+    BackupSettings backup = BackupSettings.from(merged);
+    if (!applied.isEmpty()) node.ifPresent(it -> it.apply(settings, backup));
     List<String> later = differences(merged, next);
     LOG.info("Settings reloaded. Applied: {}; after a restart: {}", applied, later);
     return new AdminResult.Done(new Reload(applied, later));

@@ -222,7 +222,11 @@ public final class HttpPeerProbe implements AutoCloseable {
   }
 
   private static UnaryOperator<HttpRequest.Builder> posting(Record document) {
-    byte[] body = new Json(Documents.tree(document)).bytes().bytes();
+    return posting(Documents.tree(document));
+  }
+
+  static UnaryOperator<HttpRequest.Builder> posting(JsonNode document) {
+    byte[] body = new Json(document).bytes().bytes();
     return request ->
         request
             .header("Content-Type", "application/json")
@@ -243,25 +247,32 @@ public final class HttpPeerProbe implements AutoCloseable {
    */
   private CompletionStage<Optional<PeerResponse>> send(
       String hostPort, String path, UnaryOperator<HttpRequest.Builder> form) {
-    return sendTo(hostPort, path, form, requestTimeout(), MAX_RING_BYTES)
+    return send(hostPort, path, form, requestTimeout());
+  }
+
+  /** The same, with another timeout for each of these requests. */
+  CompletionStage<Optional<PeerResponse>> send(
+      String hostPort, String path, UnaryOperator<HttpRequest.Builder> form, Duration limit) {
+    return sendTo(hostPort, path, form, limit, MAX_RING_BYTES)
         .thenCompose(
             response ->
                 response.filter(it -> it.status() == Status.NOT_FOUND).isEmpty()
                     ? CompletableFuture.completedFuture(response)
-                    : sendToOperatorPort(hostPort, path, form, response));
+                    : sendToOperatorPort(hostPort, path, form, limit, response));
   }
 
   private CompletionStage<Optional<PeerResponse>> sendToOperatorPort(
       String hostPort,
       String path,
       UnaryOperator<HttpRequest.Builder> form,
+      Duration limit,
       Optional<PeerResponse> notFound) {
-    return sendTo(hostPort, SELF, HttpRequest.Builder::GET, requestTimeout(), MAX_BYTES)
+    return sendTo(hostPort, SELF, HttpRequest.Builder::GET, limit, MAX_BYTES)
         .thenCompose(
             self ->
                 selfIn(self)
                     .flatMap(it -> it.operatorAddress(hostPort))
-                    .map(address -> sendTo(address, path, form, requestTimeout(), MAX_RING_BYTES))
+                    .map(address -> sendTo(address, path, form, limit, MAX_RING_BYTES))
                     .orElseGet(() -> CompletableFuture.completedFuture(notFound)));
   }
 

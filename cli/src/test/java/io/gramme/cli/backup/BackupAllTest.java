@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.cli.Gramme;
 import io.gramme.cli.RecordedNodes;
 import io.gramme.cli.session.NodeSession;
-import io.gramme.cli.terminal.Console;
 import io.gramme.service.backup.Backups;
+import io.gramme.service.backup.run.MemberBackup;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -60,8 +60,21 @@ class BackupAllTest {
       endsWith(i, done("n" + i, false).replace("}", ",\"epoch\":" + i + "}"));
     nodes.respond(
         "GET h1:1/admin/backups?of=n1,n2,n3&unrepaired=&unfilled=n1,n2,n3", 200, COVERAGE);
-    run("backup", "--all");
+    run("backup", "--all", "--keep", "1");
     assertThat(out.toString()).contains("backup verify").doesNotContain("All is covered.");
+    assertThat(err.toString()).contains("partitions are in transfer");
+    assertThat(posts()).noneMatch(each -> each.contains("/prune"));
+  }
+
+  @Test
+  void distinguishesNewMemberFromOneThatHasLostData() {
+    endsWith(1, done("n1", false));
+    endsWith(2, done("n2", true));
+    endsWith(3, done("n3", true).replace("}", ",\"receiving\":true}"));
+    run("backup", "--all");
+    assertThat(err.toString())
+        .contains("h2:1 has lost data", "h3:1 is new, and is still receiving")
+        .doesNotContain("h3:1 has lost data");
   }
 
   @Test
@@ -131,8 +144,9 @@ class BackupAllTest {
   @Test
   void stopsWaitingForBackupWithoutProgress() {
     endsWith(1, "{\"state\":\"running\",\"bytes\":5,\"folder\":\"/b/n1\"}");
-    MemberBackup member = new MemberBackup("n1", new NodeSession(nodes, "h1:1"), Duration.ZERO);
-    assertThat(member.run(0, Optional.empty(), Console.silent().meter()).text())
+    MemberBackup member =
+        new MemberBackup("n1", new SessionLink(new NodeSession(nodes, "h1:1")), Duration.ZERO);
+    assertThat(member.run(0, Optional.empty(), progress -> {}).reason())
         .contains("no progress", "/b/n1");
   }
 

@@ -72,6 +72,9 @@ public final class BackupService implements Backups {
     }
   }
 
+  /** The result of a search for {@link #lastCompleteRun} among the backups of a ring. */
+  private record LastRun(RingIdentity ring, Instant time) {}
+
   private final Settings settings;
   private final NodeView view;
   private final BiFunction<RecordBatch, BatchTerms, CompletionStage<AdminResult>> recordImport;
@@ -84,6 +87,7 @@ public final class BackupService implements Backups {
   private volatile BackupState last = BackupState.NONE;
   private volatile FilledReplicas lastFilled = FilledReplicas.UNKNOWN;
   private volatile RingIdentity searched = RingIdentity.NONE;
+  private volatile Optional<LastRun> lastRun = Optional.empty();
   private volatile boolean stopped;
   private volatile long bytesPerSecond;
 
@@ -134,12 +138,23 @@ public final class BackupService implements Backups {
       searched = view.state().identity();
       view.reports()
           .publishNewestBackup(repository.newestComplete(searched, now).orElse(Instant.MIN));
+      Instant run = repository.newestOfCompleteRun(searched, now).orElse(Instant.MIN);
+      lastRun = Optional.of(new LastRun(searched, run));
       isUnreadable = false;
     } catch (StorageFailedException | UncheckedIOException e) {
       view.reports().publishNewestBackup(Instant.MIN);
+      lastRun = Optional.of(new LastRun(searched, Instant.MIN));
       if (!isUnreadable) LOG.warn("The backups cannot be read: {}", e.getMessage());
       isUnreadable = true;
     }
+  }
+
+  /**
+   * The time of this node's backup in the last run that has backed up all members; {@link
+   * Instant#MIN} without one. Empty until the folder was searched for the current ring.
+   */
+  public Optional<Instant> lastCompleteRun() {
+    return lastRun.filter(it -> it.ring().equals(view.state().identity())).map(LastRun::time);
   }
 
   @Override
@@ -207,13 +222,10 @@ public final class BackupService implements Backups {
 
   private AdminResult pruneNow(String latest, int keep) {
     try {
-      return new AdminResult.Done(
-          new PrunedBackups(
-              settings
-                  .backup()
-                  .get(0)
-                  .repository()
-                  .pruneBeside(latest, keep == MAX_KEPT ? KEEP_ALL : keep)));
+      BackupRepository repository = settings.backup().get(0).repository();
+      int pruned = repository.pruneBeside(latest, keep == MAX_KEPT ? KEEP_ALL : keep);
+      publishNewest(repository);
+      return new AdminResult.Done(new PrunedBackups(pruned));
     } catch (DirectoryRefusedException | StorageFailedException e) {
       return AdminResult.refused(e.getMessage());
     } finally {
@@ -251,6 +263,8 @@ public final class BackupService implements Backups {
     long beginMillis = view.nowMillis();
     // Read before the records, so that the backup claims no keys that arrive after its copy.
     AntiEntropyView repairs = view.antiEntropy();
+    DataDirectory directory = backup.directory();
+    boolean isNew = directory.isEmptied() && directory.lostDataMillis() == 0;
     try {
       NodeBackup.Result result =
           backup.run(
@@ -261,7 +275,7 @@ public final class BackupService implements Backups {
               () -> stopped);
       publishNewest(backup.repository());
       lastFilled = repairs.filled();
-      last = last.done(document(result, repairs));
+      last = last.done(document(result, repairs, isNew));
       LOG.info(
           "Backup {} completed: {} files, {} bytes, {} bytes new; writes were paused for {} µs",
           result.manifest().name(),
@@ -302,7 +316,8 @@ public final class BackupService implements Backups {
         Optional.of(progress.written()));
   }
 
-  private static BackupState.Result document(NodeBackup.Result result, AntiEntropyView repairs) {
+  private static BackupState.Result document(
+      NodeBackup.Result result, AntiEntropyView repairs, boolean isNew) {
     BackupManifest manifest = result.manifest();
     return new BackupState.Result(
         Optional.of(manifest.name()),
@@ -312,6 +327,7 @@ public final class BackupService implements Backups {
         Optional.of(result.compactionsPausedMicros()),
         Optional.of((long) result.pruned()),
         Optional.of(manifest.origin().needsRepair()),
+        Optional.of(true).filter(any -> isNew && manifest.origin().needsRepair()),
         Optional.of(repairs.filled().isKnown() && repairs.raised().isEmpty()),
         Optional.of(repairs.filled()).filter(FilledReplicas::isKnown).map(FilledReplicas::digest),
         Optional.of((long) result.ofOtherHistories()).filter(count -> count > 0));

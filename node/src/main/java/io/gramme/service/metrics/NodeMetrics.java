@@ -5,6 +5,7 @@ import io.gramme.core.causality.SteadyClock;
 import io.gramme.core.model.BuildVersion;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.RequestFailure;
+import io.gramme.documents.overview.LastBackup;
 import io.gramme.platform.stats.Backlogs;
 import io.gramme.platform.stats.ConsensusOutcome;
 import io.gramme.platform.stats.Metric;
@@ -23,6 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -105,7 +107,7 @@ public final class NodeMetrics implements MetricSource {
     all.addAll(clock(view.time()));
     view.tls().ifPresent(tls -> all.add(expiry(tls.certificates())));
     all.add(MetricSample.of(Metric.OPEN, view.isOpen() ? 1 : 0));
-    view.reports().newestBackup().ifPresent(begin -> all.add(backupAge(begin)));
+    newestBackup().ifPresent(begin -> all.add(backupAge(begin)));
     all.addAll(ProcessMetrics.OWN.now());
     all.add(new MetricSample(Metric.BUILD, BuildVersion.OURS.number(), 1));
     all.add(MetricSample.of(Metric.UPTIME_SECONDS, uptime.toSeconds()));
@@ -159,6 +161,15 @@ public final class NodeMetrics implements MetricSource {
   private static MetricSample expiry(Certificates certificates) {
     long seconds = Duration.between(Instant.now(), certificates.expiry()).toSeconds();
     return MetricSample.of(Metric.CERTIFICATE_EXPIRES_SECONDS, seconds);
+  }
+
+  /** On a network, the lack of any backup counts after a grace period, also without a folder. */
+  private Optional<Instant> newestBackup() {
+    Optional<Instant> newest = view.reports().newestBackup();
+    if (!view.exposure().isExposed() || newest.filter(Instant.MIN::isBefore).isPresent())
+      return newest;
+    Instant limit = Instant.ofEpochMilli(view.nowMillis()).minus(LastBackup.MAX_AGE);
+    return view.reports().backupDuty().filter(limit::isAfter).map(any -> Instant.MIN);
   }
 
   private MetricSample backupAge(Instant begin) {

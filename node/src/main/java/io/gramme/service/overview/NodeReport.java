@@ -105,7 +105,7 @@ public final class NodeReport {
   /**
    * The data from disk.
    *
-   * @param lastBackupMillis empty without a backup folder
+   * @param lastBackupMillis see {@link LastBackup#lastMillis}
    * @param backupError the reason why the backup folder cannot be read; empty if it can
    */
   private record Disk(
@@ -192,10 +192,15 @@ public final class NodeReport {
     return bytes;
   }
 
-  /** The time of the newest backup. Without one, the age counts from the start of the node. */
+  /**
+   * The time of the newest backup. Without one, the age counts from the time since which the node
+   * should have one, or else from its start.
+   */
   private Optional<Long> lastBackupMillis() {
-    if (sources.backups().withFolder().folder().isEmpty()) return Optional.empty();
-    return Optional.of(newestBackupMillis().orElse(startedMillis));
+    boolean hasFolder = !sources.backups().withFolder().folder().isEmpty();
+    return newestBackupMillis()
+        .or(() -> sources.view().reports().backupDuty().map(Instant::toEpochMilli))
+        .or(() -> Optional.of(startedMillis).filter(any -> hasFolder));
   }
 
   private Optional<Long> newestBackupMillis() {
@@ -430,7 +435,9 @@ public final class NodeReport {
                 current.progress().bytes(),
                 current.progress().bytesTotal(),
                 Optional.empty(),
-                now.lastBackupMillis())
+                newestBackupMillis().or(now::lastBackupMillis),
+                sources.view().reports().backupDuty().isPresent(),
+                sources.view().reports().backupSchedule())
             .estimated(sources.view().nowMillis() - current.beginMillis().orElse(0L));
     return now.backupError().map(backup::failed).orElse(backup);
   }

@@ -179,6 +179,21 @@ public final class OverviewService implements Overview {
         .thenApply(done -> Map.copyOf(all));
   }
 
+  /**
+   * Asks members for their reports, by their ids. That of a member without a response is {@link
+   * MemberReport#NONE}. The stage completes as that of {@link #cluster} does.
+   */
+  public CompletionStage<Map<String, MemberReport>> reportsOf(List<MemberStatus> members) {
+    Map<String, MemberReport> all = new ConcurrentHashMap<>();
+    return CompletableFuture.allOf(
+            members.stream()
+                .map(
+                    it ->
+                        report(it).thenAccept(of -> all.put(it.id(), of.orElse(MemberReport.NONE))))
+                .toArray(CompletableFuture[]::new))
+        .thenApply(done -> Map.copyOf(all));
+  }
+
   private CompletableFuture<Optional<MissingVotes>> missingVotes(MemberStatus member, int rounds) {
     return report(member)
         .thenApply(report -> report.flatMap(MemberReport::missingVotes))

@@ -1,9 +1,11 @@
 package io.gramme.service.backup;
 
+import static io.gramme.cluster.ringstate.Nodes.founded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gramme.cluster.ringstate.MembershipStatus;
+import io.gramme.config.Exposure;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.RingIdentity;
 import io.gramme.documents.BackupState;
@@ -21,6 +23,7 @@ import io.gramme.storage.files.DurableFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,6 +70,7 @@ class BackupServiceTest {
       BackupState state = service.withFolder();
       assertThat(state.state()).isEqualTo(State.DONE);
       assertThat(state.result().repairPending()).contains(true);
+      assertThat(state.result().receiving()).contains(true);
       assertThat(state.result().replicasFilled()).as("before the catalog is read").contains(false);
       assertThat(state.progress().bytesWritten().orElseThrow()).isPositive();
       Path file =
@@ -195,6 +199,32 @@ class BackupServiceTest {
       await().until(() -> service.current().state().equals(State.FAILED));
       assertThat(service.current().error().orElseThrow()).contains("backups");
     }
+  }
+
+  @Test
+  void needsBackupsSinceFirstStartAsMemberOnNetwork() throws IOException {
+    Path root = scratch.resolve("data");
+    Path file = root.resolve("needs-backups");
+    try (DataDirectory directory = open(root, EngineChoice.AUTO)) {
+      assertThat(dutyAfterStart(root, directory, Exposure.LOOPBACK)).isEmpty();
+      Exposure exposed = new Exposure(List.of(), true, true);
+      assertThat(dutyAfterStart(root, directory, exposed)).isPresent();
+      Instant first = Instant.parse("2020-01-01T00:00:00Z");
+      Files.setLastModifiedTime(file, FileTime.from(first));
+      assertThat(dutyAfterStart(root, directory, exposed)).contains(first);
+      Instant ofWrongClock = Instant.parse("2100-01-01T00:00:00Z");
+      Files.setLastModifiedTime(file, FileTime.from(ofWrongClock));
+      assertThat(dutyAfterStart(root, directory, exposed).orElseThrow()).isBefore(ofWrongClock);
+    }
+  }
+
+  private static Optional<Instant> dutyAfterStart(
+      Path root, DataDirectory directory, Exposure exposure) {
+    NodeView started = TestViews.create();
+    started.publishExposure(exposure);
+    started.publishRing(founded(ANN).ring().orElseThrow());
+    new BackupDuty(root, directory, started).check();
+    return started.reports().backupDuty();
   }
 
   private List<NodeBackup> what(DataDirectory directory, DataDirectory hints) {

@@ -6,6 +6,7 @@ import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.FilledReplicas;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.ringstate.MembershipStatus;
+import io.gramme.config.Exposure;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Member;
@@ -285,6 +286,17 @@ class NodeMetricsTest {
   @Test
   void returnsAgeOfTheNewestBackup() {
     view.reports().publishNewestBackup(Instant.MIN);
+    assertThat(value(Metric.BACKUP_AGE_SECONDS)).isInfinite();
+    view.reports().publishNewestBackup(Instant.now().minusSeconds(60));
+    assertThat(value(Metric.BACKUP_AGE_SECONDS)).isBetween(60.0, 3_600.0);
+  }
+
+  @Test
+  void returnsInfiniteAgeOnNetworkWithoutBackupsAfterGrace() {
+    view.publishExposure(new Exposure(List.of(), true, true));
+    view.reports().publishBackupDuty(Instant.now().minus(Duration.ofHours(47)));
+    assertThat(metrics.now()).noneMatch(it -> it.metric() == Metric.BACKUP_AGE_SECONDS);
+    view.reports().publishBackupDuty(Instant.now().minus(Duration.ofHours(49)));
     assertThat(value(Metric.BACKUP_AGE_SECONDS)).isInfinite();
     view.reports().publishNewestBackup(Instant.now().minusSeconds(60));
     assertThat(value(Metric.BACKUP_AGE_SECONDS)).isBetween(60.0, 3_600.0);

@@ -150,6 +150,20 @@ public record BackupRepository(Path folder) {
     return Optional.empty();
   }
 
+  /**
+   * The start time of the newest backup of a history whose run has backed up all members; empty
+   * without one. Throws like {@link #manifests}.
+   */
+  public Optional<Instant> newestOfCompleteRun(RingIdentity ring, Instant now) {
+    return manifests().stream()
+        .filter(BackupRetention::isOfCompleteRun)
+        .flatMap(each -> StoredBackup.read(each).stream())
+        .filter(each -> each.ring().isSameHistory(ring))
+        .map(each -> Instant.ofEpochMilli(each.takenMillis()))
+        .filter(now.plus(MAX_CLOCK_STEP)::isAfter)
+        .findFirst();
+  }
+
   /** The reason why a file is damaged, as far as its length shows. */
   Optional<String> problemWith(Entry file) throws IOException {
     Path stored = fileOf(file.sha256());

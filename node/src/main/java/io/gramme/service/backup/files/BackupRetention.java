@@ -6,6 +6,7 @@ import io.gramme.storage.files.DurableFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +30,9 @@ record BackupRetention(
   /** The suffix of the empty file beside a manifest whose run has backed up all members. */
   private static final String COMPLETE = ".complete";
 
+  /** A run that seems to be even later than the latest one was made with a wrong clock. */
+  private static final Duration MAX_OVERLAP = Duration.ofDays(1);
+
   static BackupRetention of(BackupRepository repository, BackupManifest latest) {
     Path manifest = repository.manifestOf(latest.name());
     StoredBackup made =
@@ -45,7 +49,7 @@ record BackupRetention(
    * @return the number of deleted backups
    */
   int keepNewest(int backups) throws IOException {
-    return keep(backups, any -> true);
+    return keep(own, backups, any -> true);
   }
 
   /**
@@ -55,21 +59,33 @@ record BackupRetention(
    * @return the number of deleted backups
    */
   int keepCompleteRuns(int runs) throws IOException {
-    new DurableFile(markOf(latest)).replace("");
-    return keep(runs, each -> Files.exists(markOf(each)));
+    new DurableFile(markOf(latest.manifest())).replace("");
+    List<StoredBackup> earlier = own.stream().filter(each -> !isOfLaterRun(each)).toList();
+    return keep(earlier, runs, each -> isOfCompleteRun(each.manifest()));
+  }
+
+  /** If each of two concurrent runs deleted backups of the other, no complete one would stay. */
+  private boolean isOfLaterRun(StoredBackup backup) {
+    long laterMillis = backup.runMillis() - latest.runMillis();
+    return laterMillis > 0 && laterMillis < MAX_OVERLAP.toMillis();
+  }
+
+  static boolean isOfCompleteRun(Path manifest) {
+    return Files.exists(markOf(manifest));
   }
 
   /** The backups that do not count stay as long as an older one does. */
-  private int keep(int runs, Predicate<StoredBackup> counts) throws IOException {
+  private int keep(List<StoredBackup> candidates, int runs, Predicate<StoredBackup> counts)
+      throws IOException {
     Set<String> kept = new HashSet<>(Set.of(latest.run()));
     List<StoredBackup> old = new ArrayList<>();
-    for (StoredBackup each : own) {
+    for (StoredBackup each : candidates) {
       if (kept.size() < runs) {
         if (counts.test(each)) kept.add(each.run());
       } else if (!kept.contains(each.run())) old.add(each);
     }
     for (StoredBackup each : old) {
-      Files.deleteIfExists(markOf(each));
+      Files.deleteIfExists(markOf(each.manifest()));
       Files.delete(each.manifest());
     }
     new DurableFolder(repository.folder()).sync();
@@ -77,8 +93,8 @@ record BackupRetention(
     return old.size();
   }
 
-  private static Path markOf(StoredBackup backup) {
-    String name = backup.manifest().getFileName().toString();
-    return backup.manifest().resolveSibling(name.replace(BackupManifest.SUFFIX, COMPLETE));
+  private static Path markOf(Path manifest) {
+    String name = manifest.getFileName().toString();
+    return manifest.resolveSibling(name.replace(BackupManifest.SUFFIX, COMPLETE));
   }
 }

@@ -111,6 +111,9 @@ public record NodeBackup(
   private static final String STAGING = "backup-staging";
   private static final String FAILED_WRITES = "failed-writes";
 
+  /** The bytes that clients can write during the copy of one file. */
+  private static final long ROOM_FOR_WRITES = 64L << 20;
+
   /**
    * Makes the backup, and returns when it is complete on disk. The call blocks.
    *
@@ -142,6 +145,9 @@ public record NodeBackup(
         repository.prepare();
         staging.delete();
         return run(options, takenMillis, staging.path(), listener, stopped);
+      } catch (IOException | RuntimeException e) {
+        deleteCopies(e);
+        throw e;
       } finally {
         staging.delete();
         lock.close();
@@ -150,6 +156,28 @@ public record NodeBackup(
       throw new StorageFailedException(
           "backing up to " + repository.folder() + ": " + explain(e), e);
     }
+  }
+
+  /** The files of a failed backup would keep a full disk full. */
+  private void deleteCopies(Exception failure) {
+    try {
+      repository.deleteUnnamedFiles();
+    } catch (IOException | DirectoryRefusedException | StorageFailedException e) {
+      failure.addSuppressed(e);
+    }
+  }
+
+  /**
+   * A backup on the disk of the data must not make the node reject writes. Mounts can hide that
+   * both folders share a disk, but room in either one shows that the copy is harmless.
+   */
+  private void requireRoom(long bytes) throws IOException {
+    long free =
+        Math.max(root.toFile().getUsableSpace(), repository.folder().toFile().getUsableSpace());
+    if (free - bytes - ROOM_FOR_WRITES < directory.minFreeBytes())
+      throw new IOException(
+          "the disk is too full: the node would reject writes (gramme.storage.min-free-bytes)."
+              + " Delete old .backup files, or move gramme.backup.dir to another disk");
   }
 
   private String explain(IOException failure) {
@@ -250,6 +278,7 @@ public record NodeBackup(
       FileThrottle throttle = new FileThrottle(bytesPerSecond, this::onRead, stopped);
       for (Path each : sources) {
         String path = staging.relativize(each).toString().replace('\\', '/');
+        requireRoom(Files.size(each));
         BackupRepository.StoredFile storedFile = repository.put(path, each, throttle);
         done.add(storedFile.entry());
         written += storedFile.written();

@@ -18,9 +18,15 @@ import java.util.Optional;
  * @param ring the identity of its ring
  * @param directory the id of the data directory that it copies
  * @param run equal for the backups of one {@code backup --all}; for another backup, its own name
+ * @param runMillis the start of that run; for another backup, its own start
  */
 record StoredBackup(
-    Path manifest, RingIdentity ring, String directory, long takenMillis, String run) {
+    Path manifest,
+    RingIdentity ring,
+    String directory,
+    long takenMillis,
+    String run,
+    long runMillis) {
 
   /** Reads a manifest; empty if it is damaged, or if its ring cannot be read. */
   static Optional<StoredBackup> read(Path manifest) {
@@ -31,8 +37,10 @@ record StoredBackup(
               ? backup.history().get().ring()
               : ringInJournal(backup, BackupRepository.of(manifest));
       String run = backup.run().map(Instant::toString).orElse(backup.name());
+      long runMillis = backup.run().map(Instant::toEpochMilli).orElse(backup.takenMillis());
       return Optional.of(
-          new StoredBackup(manifest, ring, backup.origin().directory(), backup.takenMillis(), run));
+          new StoredBackup(
+              manifest, ring, backup.origin().directory(), backup.takenMillis(), run, runMillis));
     } catch (DirectoryRefusedException
         | StorageFailedException
         | MalformedBytesException

@@ -1,6 +1,5 @@
 package io.gramme.service.overview.findings;
 
-import io.gramme.documents.overview.LastBackup;
 import io.gramme.documents.overview.Move;
 import io.gramme.documents.overview.Problem;
 import io.gramme.documents.overview.Problem.Severity;
@@ -41,7 +40,7 @@ public record Findings(ClusterState cluster) {
     new RedisFindings(cluster).problem().ifPresent(found::add);
     new OpenRingFindings(cluster).problem().ifPresent(found::add);
     addFailingTransfers(found);
-    addBackups(found);
+    found.addAll(new BackupFindings(cluster).problems());
     addPause(found);
     addStagedChanges(found);
     addVersions(found);
@@ -131,31 +130,6 @@ public record Findings(ClusterState cluster) {
     return ring.failing().hasConsistentTypes()
         ? "New replicas vote on consistent keys only at the end of their transfer."
         : NO_EFFECT + ": the previous replicas still serve " + which + " partitions.";
-  }
-
-  private void addBackups(List<Problem> found) {
-    List<MemberState> old =
-        cluster.members().stream()
-            .filter(member -> member.report().backup().isOldAt(cluster.nowMillis()))
-            .toList();
-    if (old.isEmpty()) return;
-    List<String> ids = old.stream().map(MemberState::id).toList();
-    found.add(
-        new Problem(
-            Severity.WARNING,
-            "backup_old",
-            ids,
-            0,
-            new Names(ids)
-                + (ids.size() == 1 ? " has" : " have")
-                + " no backup of the last "
-                + LastBackup.MAX_AGE.toDays()
-                + " days.",
-            NO_EFFECT + ". A restore would lack all writes since the last backup.",
-            ids.size() == 1 ? "Back up the member:" : "Back up all members:",
-            ids.size() == 1
-                ? cluster.commandLine().commandAt(old.get(0), "backup")
-                : cluster.commandLine().command("backup --all")));
   }
 
   private void addPause(List<Problem> found) {

@@ -52,6 +52,29 @@ class BackupHistoriesTest {
   }
 
   @Test
+  void keepsLaterOfTwoConcurrentRuns() throws IOException {
+    Path ofWrongClock = store("ann", NEW, 1_000);
+    Path earlier = store("ann", NEW, 1);
+    Path later = store("ann", NEW, 2);
+
+    complete(earlier, 1);
+    assertThat(repository("ann").manifests()).contains(later).doesNotContain(ofWrongClock);
+    complete(later, 1);
+    assertThat(repository("ann").manifests()).containsExactly(later);
+  }
+
+  @Test
+  void findsLastCompleteRunOfTheOwnHistoryAndClock() throws IOException {
+    complete(store("ann", NEW, 1), 9);
+    store("ann", NEW, 2);
+    complete(store("ann", LOST, 3), 9);
+    complete(store("ann", NEW, 1_000), 9);
+
+    assertThat(repository("ann").newestOfCompleteRun(NEW, Instant.ofEpochMilli(4 * HOUR)))
+        .contains(Instant.ofEpochMilli(HOUR));
+  }
+
+  @Test
   void takesTheAgeFromBackupsOfTheOwnHistory() throws IOException {
     store("ann", LOST, 1);
     store("ann", RESTORED, 2);

@@ -38,6 +38,7 @@ import io.gramme.storage.engine.EngineMarker;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.FolderInspection;
 import io.gramme.storage.engine.LevelEngine;
+import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.files.DurableFolder;
 import io.gramme.storage.files.StorageFailedException;
 import io.gramme.storage.records.ChangeLogs;
@@ -444,6 +445,34 @@ class NodeBackupTest {
     assertThat(countedFromZero(restoredFrom(whole, "older", EngineChoice.AUTO))).isEqualTo(500);
     assertThat(countedFromZero(restoredFrom(node.backup(ALL), "next", EngineChoice.AUTO)))
         .isEqualTo(2_000);
+  }
+
+  @Test
+  void deletesItsCopiesWhenItFails() throws IOException {
+    NodeBackup backup = running("node", EngineChoice.AUTO).nodeBackup();
+    AtomicInteger copied = new AtomicInteger();
+    assertThatThrownBy(
+            () ->
+                backup.run(ALL, nowMillis, far -> copied.set(far.files()), () -> copied.get() > 1))
+        .isInstanceOf(StorageFailedException.class);
+    assertThat(repository.files()).isEmptyDirectory();
+  }
+
+  @Test
+  void failsBeforeItTakesTheRoomForWrites() {
+    StorageSettings small = EngineContract.SMALL;
+    var tooMuch = new StorageSettings.Safeguards(Long.MAX_VALUE / 2, 100, 30_000);
+    var settings =
+        new StorageSettings(
+            small.engine(), small.memory(), small.batching(), small.queue(), tooMuch);
+    Path root = scratch.at("full");
+    DataDirectory directory =
+        TestDirectory.at(root, settings).node(Cart.ANN).freeBytes(() -> Long.MAX_VALUE).open();
+    opened.add(directory);
+    var backup =
+        new NodeBackup(root, directory, open(root.resolve("hints"), EngineChoice.AUTO), repository);
+    assertThatThrownBy(() -> backup.run(ALL, nowMillis, far -> {}, NEVER))
+        .hasMessageContaining("the disk is too full");
   }
 
   @Test

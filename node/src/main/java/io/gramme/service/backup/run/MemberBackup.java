@@ -1,90 +1,67 @@
-package io.gramme.cli.backup;
+package io.gramme.service.backup.run;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gramme.cli.session.NodeResponse;
-import io.gramme.cli.session.NodeSession;
-import io.gramme.cli.session.NodeUnreachableException;
-import io.gramme.cli.terminal.ProgressBar;
-import io.gramme.cli.terminal.ProgressMeter;
 import io.gramme.documents.BackupState;
 import io.gramme.documents.Documents;
 import io.gramme.documents.InvalidDocumentException;
+import io.gramme.service.backup.run.NodeLink.Response;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.hc.core5.http.HttpStatus;
+import java.util.function.Consumer;
 
 /**
  * The requests that back up one node. Each failure is a response, and each wait has a limit.
  *
  * @param id the id of the member; empty if any node at the address is meant
- * @param stallLimit the time without progress after which the command stops waiting
+ * @param stallLimit the time without progress after which the caller stops waiting
  */
-record MemberBackup(String id, NodeSession session, Duration stallLimit) {
+public record MemberBackup(String id, NodeLink link, Duration stallLimit) {
 
   static final String PATH = "/admin/backups";
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final Duration STALL_LIMIT = Duration.ofMinutes(10);
 
-  MemberBackup(String id, NodeSession session) {
-    this(id, session, STALL_LIMIT);
-  }
-
-  /** Reads a document with a short timeout. */
-  NodeResponse read(String path) throws NodeUnreachableException {
-
-    return session.brief().get(path);
-  }
-
-  /** Like {@link #read}, with the status 503 if the node does not respond. */
-  NodeResponse ask(String path) {
-    try {
-      return read(path);
-    } catch (NodeUnreachableException e) {
-      return NodeResponse.failed(e);
-    }
+  public MemberBackup(String id, NodeLink link) {
+    this(id, link, STALL_LIMIT);
   }
 
   /**
    * Starts a backup, and waits for its end.
    *
    * @param keep the number of backups that stay; 0 for all
-   * @param run the start of the command, if it backs up all members
+   * @param run the start of the run, if it backs up all members
    * @return the final state of a complete backup, or the failure
    */
-  NodeResponse run(int keep, Optional<Instant> run, ProgressMeter meter) {
-    ObjectNode options = NodeSession.document();
+  public Response run(int keep, Optional<Instant> run, Consumer<BackupState.Progress> listener) {
+    ObjectNode options = JsonNodeFactory.instance.objectNode();
     if (keep != 0) options.put("keep", keep);
     run.ifPresent(start -> options.put("run", start.toString()));
     try {
-      NodeResponse started = session.post(PATH, options);
+      Response started = link.post(PATH, options);
       if (!started.isDone()) return started;
-      NodeResponse state = awaitEnd(meter);
+      Response state = awaitEnd(listener);
       return state.isDone() ? result(state) : state;
-    } catch (NodeUnreachableException e) {
-      return NodeResponse.failed(e);
     } catch (InvalidDocumentException e) {
-      return failure(e.getMessage());
+      return Response.failed(e.getMessage());
     }
   }
 
   /** Deletes the old backups, if the one with this name is still complete. */
-  NodeResponse prune(String latest, int keep) {
-    try {
-      return session.post(
-          PATH + "/prune", NodeSession.document("backup", latest).put("keep", keep));
-    } catch (NodeUnreachableException e) {
-      return NodeResponse.failed(e);
-    }
+  Response prune(String latest, int keep) {
+    return link.post(
+        PATH + "/prune",
+        JsonNodeFactory.instance.objectNode().put("backup", latest).put("keep", keep));
   }
 
-  private NodeResponse awaitEnd(ProgressMeter meter) throws NodeUnreachableException {
+  private Response awaitEnd(Consumer<BackupState.Progress> listener) {
     long bytes = -1;
     long progressNanos = System.nanoTime();
     while (true) {
-      NodeResponse response = session.get(PATH);
+      Response response = link.get(PATH);
       if (!response.isDone()) return response;
       BackupState state = stateIn(response);
       if (state.state() != BackupState.State.RUNNING) return response;
@@ -92,31 +69,30 @@ record MemberBackup(String id, NodeSession session, Duration stallLimit) {
       if (now != bytes) progressNanos = System.nanoTime();
       else if (System.nanoTime() - progressNanos > stallLimit.toNanos()) return response;
       bytes = now;
-      meter.show(
-          session.node(), bytes, state.progress().bytesTotal().orElse(0L), ProgressBar.BYTES);
+      listener.accept(state.progress());
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
   }
 
   /** Reads a successful response of {@link #PATH}. */
-  static BackupState stateIn(NodeResponse response) {
+  static BackupState stateIn(Response response) {
     return Documents.read(response.tree(), BackupState.class);
   }
 
-  private NodeResponse result(NodeResponse response) {
+  private Response result(Response response) {
     BackupState state = stateIn(response);
     String folder = state.folder();
     return switch (state.state()) {
       case DONE ->
           isOwn(folder)
               ? response
-              : failure("another node has this address. It wrote to " + folder);
+              : Response.failed("another node has this address. It wrote to " + folder);
       case RUNNING ->
-          failure(
+          Response.failed(
               "the backup has made no progress for %d minutes. Check the disk of %s"
                   .formatted(stallLimit.toMinutes(), folder));
-      case NONE -> failure("the node has restarted during the backup");
-      case FAILED -> failure(state.error().orElse("the backup failed without a reason"));
+      case NONE -> Response.failed("the node has restarted during the backup");
+      case FAILED -> Response.failed(state.error().orElse("the backup failed without a reason"));
     };
   }
 
@@ -125,13 +101,9 @@ record MemberBackup(String id, NodeSession session, Duration stallLimit) {
     return id.isEmpty() || folder.replace('\\', '/').endsWith("/" + id);
   }
 
-  private static NodeResponse failure(String reason) {
-    return NodeResponse.text(HttpStatus.SC_CONFLICT, reason);
-  }
-
   /** The name of the node in errors. */
   @Override
   public String toString() {
-    return id.isEmpty() ? session.node() : (session.node() + " (" + id + ")").strip();
+    return id.isEmpty() ? link.address() : (link.address() + " (" + id + ")").strip();
   }
 }
