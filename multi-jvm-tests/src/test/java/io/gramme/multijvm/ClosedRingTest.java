@@ -19,12 +19,8 @@ class ClosedRingTest {
 
   @RegisterExtension
   static final Jvms JVMS =
-      Jvms.growing(
-          "closed",
-          5,
-          "gramme.ring.partitions = 16",
-          CERTIFICATES.setting(),
-          "pekko.log-dead-letters = on");
+      Jvms.growing("closed", 5, "gramme.ring.partitions = 16", "pekko.log-dead-letters = on")
+          .withCertificates(CERTIFICATES);
 
   private static final int SOME = 40;
 

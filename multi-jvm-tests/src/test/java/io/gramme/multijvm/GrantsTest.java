@@ -38,7 +38,8 @@ class GrantsTest {
   /** Plain requests of {@link Jvms} count as those of a proxy that encrypts. */
   @RegisterExtension
   static final Jvms JVMS =
-      Jvms.three("grants", "gramme.http.plain-from = [\"127.0.0.0/8\"]", CERTIFICATES.setting());
+      Jvms.three("grants", "gramme.http.plain-from = [\"127.0.0.0/8\"]")
+          .withCertificates(CERTIFICATES);
 
   private static IssuedCertificates certificates() {
     IssuedCertificates issued =

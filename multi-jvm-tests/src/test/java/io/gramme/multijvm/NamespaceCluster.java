@@ -1,12 +1,17 @@
 package io.gramme.multijvm;
 
+import io.gramme.client.ClientSettings;
+import io.gramme.client.Credentials;
+import io.gramme.client.Tls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
@@ -31,13 +36,16 @@ final class NamespaceCluster
 
   private final String name;
   private final int size;
+  private final List<String> settings;
   private final Namespaces namespaces;
   private final List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
+  private final Map<NodeProcess, MemberHost> hosts = new HashMap<>();
   private int clusterCount;
   private boolean hasRing;
 
-  private NamespaceCluster(String name, int size) {
+  private NamespaceCluster(String name, int size, List<String> settings) {
     this.name = name;
+    this.settings = settings;
     this.size = size;
     this.namespaces = Namespaces.of(size, Namespaces.thisMachine());
   }
@@ -46,9 +54,10 @@ final class NamespaceCluster
    * Three nodes for one class.
    *
    * @param name the folder for disks and logs
+   * @param settings additional lines of each configuration file
    */
-  static NamespaceCluster three(String name) {
-    return new NamespaceCluster(name, 3);
+  static NamespaceCluster three(String name, String... settings) {
+    return new NamespaceCluster(name, 3, List.of(settings));
   }
 
   /** The network between the nodes. */
@@ -59,6 +68,19 @@ final class NamespaceCluster
   /** A node; the first is 1. */
   NodeProcess node(int number) {
     return nodes.get(number - 1);
+  }
+
+  /** The host of a node. */
+  MemberHost hostOf(NodeProcess node) {
+    return hosts.get(node);
+  }
+
+  /** The settings of a Java client that uses all nodes over https, as a user. */
+  ClientSettings https(RingUser user, Path authorities) {
+    return ClientSettings.of(
+            nodes.stream().map(node -> "https://" + node.client().address()).toArray(String[]::new))
+        .with(Tls.trusting(authorities))
+        .with(Credentials.of(user.name(), user.secret()));
   }
 
   /** All nodes, running or not. */
@@ -130,6 +152,7 @@ final class NamespaceCluster
     nodes.forEach(NodeProcess::end);
     for (NodeProcess node : nodes) if (node.isRunning()) node.jvm().exitCode();
     nodes.clear();
+    hosts.clear();
   }
 
   private void createRing() {
@@ -162,7 +185,7 @@ final class NamespaceCluster
   }
 
   private NodeProcess node(int number, Path folder) throws IOException {
-    Files.createDirectories(folder);
+    Path run = Files.createDirectories(folder.resolve("run")).toAbsolutePath();
     String id = "n" + number;
     String seeds =
         IntStream.rangeClosed(1, size)
@@ -181,12 +204,12 @@ final class NamespaceCluster
             "gramme.dev.faults = on",
             "gramme.seeds = [" + seeds + "]");
     Path configuration = Files.write(folder.resolve("node.conf"), lines);
-    return new NodeProcess(
-        id,
-        folder,
-        configuration,
-        new StoreClient(namespaces.clientsAddress(number), HTTP_PORT),
-        namespaces.launcher(number));
+    MemberHost host = new MemberHost(namespaces.launcher(number), run);
+    StoreClient client = new StoreClient(namespaces.clientsAddress(number), HTTP_PORT);
+    NodeProcess node = new NodeProcess(id, folder, configuration, client, host);
+    node.configure(settings.toArray(String[]::new));
+    hosts.put(node, host);
+    return node;
   }
 
   /** The advertised HTTP address of a node, in quotation marks. */

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 class NamespaceTest {
 
-  @RegisterExtension static final NamespaceCluster HOSTS = NamespaceCluster.three("namespaces");
+  @RegisterExtension
+  static final NamespaceCluster HOSTS = NamespaceCluster.three("namespaces", "gramme.open = true");
 
   private static final RequestOptions ONE = new RequestOptions(1, 1, 3_000);
   private static final RequestOptions TWO = new RequestOptions(2, 2, 3_000);

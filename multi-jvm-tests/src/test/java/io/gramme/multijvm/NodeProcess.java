@@ -55,11 +55,16 @@ final class NodeProcess {
    * A node in a network namespace.
    *
    * @param client the client that reaches the node
-   * @param launcher the beginning of its command
    */
-  NodeProcess(
-      String id, Path folder, Path configuration, StoreClient client, List<String> launcher) {
-    this(id, folder, configuration, client, PbSettings.DEFAULT_PORT, launcher, List.of());
+  NodeProcess(String id, Path folder, Path configuration, StoreClient client, MemberHost host) {
+    this(
+        id,
+        folder,
+        configuration,
+        client,
+        PbSettings.DEFAULT_PORT,
+        host.launcher(),
+        host.nodeOptions());
   }
 
   private NodeProcess(
@@ -269,6 +274,11 @@ final class NodeProcess {
                     .object("/admin/anti-entropy")
                     .get("pending_repair_starts")
                     .equals(List.of()));
+  }
+
+  /** Waits until the node accepts only peers with a certificate. */
+  void awaitRequiresTls() {
+    Waiting.that(this + " has the level require").until(() -> tls("level").equals("require"));
   }
 
   /** Asserts that the node has decoded all messages of other nodes. */

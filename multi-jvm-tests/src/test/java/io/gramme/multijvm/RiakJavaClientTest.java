@@ -18,12 +18,8 @@ class RiakJavaClientTest {
 
   @RegisterExtension
   static final Jvms JVMS =
-      Jvms.growing(
-          "riak-client",
-          5,
-          "gramme.ring.partitions = 16",
-          Jvms.QUICK_REPAIR,
-          CERTIFICATES.setting());
+      Jvms.growing("riak-client", 5, "gramme.ring.partitions = 16", Jvms.QUICK_REPAIR)
+          .withCertificates(CERTIFICATES);
 
   private final NodeProcess first = JVMS.node(1);
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * A ring gets certificates and encrypts the connections between its nodes. It replaces the CA and
+ * A ring gets certificates, and by itself requires them between its nodes. It replaces the CA and
  * all certificates, and becomes plain again. All this happens under load. In the long form, the
  * ring begins with the latest release.
  */
@@ -47,11 +47,10 @@ class SecurityTest {
         ClientProgram plain = ClientProgram.begin("plain", nodes)) {
       for (NodeProcess node : nodes) restart(node, certificates.at(node.id()).toString());
       try (ClientProgram encrypted = ClientProgram.begin("encrypted", https())) {
-        change("speak");
+        for (NodeProcess node : nodes) node.awaitRequiresTls();
         // By the steps of docs/operate/secure.md.
         certificates.trustAuthoritiesOf(next);
         awaitUse(nodes, () -> nodes.forEach(node -> certificates.copyAuthoritiesTo(node.id())));
-        change("require");
         awaitUse(
             nodes,
             () -> nodes.forEach(node -> certificates.install(next.at(node.id()), node.id())));

@@ -84,8 +84,7 @@ class UpgradeTest {
 
   private void fillRelease() {
     operator = RingUser.unknown(CERTIFICATES.trusted()).add(first, "ops", RingUser.OPERATOR);
-    // At the level "require", only members may read single replicas.
-    operator.change(first, "{\"nodes\":\"speak\"}");
+    allowReadsOfReplicas();
     // The release has this value by default, and must store it as a choice all the same.
     new Operator(first).run("props", "unsynced", "gramme_durability=os");
     upgrade.fillJournals();
@@ -94,7 +93,14 @@ class UpgradeTest {
     updates.add(SampleUpdates.create("forwarded", 1, JVMS.all()));
   }
 
+  /** At the level "require", only members may read single replicas. */
+  private void allowReadsOfReplicas() {
+    operator.change(first, "{\"nodes\":\"speak\"}");
+  }
+
   private void checkWithFirstUpgraded() throws IOException {
+    // This version raises the level, until an operator chooses one there.
+    allowReadsOfReplicas();
     write("today", first);
     updateEverywhere();
     upgrade.assertReadEverywhere();
