@@ -90,8 +90,8 @@ final class ClientProgram implements AutoCloseable {
     return begin(name, settings, List.of());
   }
 
-  private static ClientProgram begin(
-      String name, ClientSettings settings, List<NodeProcess> nodes) {
+  /** The same in a ring of these nodes, which may stop. */
+  static ClientProgram begin(String name, ClientSettings settings, List<NodeProcess> nodes) {
     ClientProgram program = new ClientProgram(name, settings, nodes);
     program.threads.forEach(Thread::start);
     return program;
