@@ -23,13 +23,14 @@ public record CommandRun(int exit, String out, String err) {
   }
 
   /**
-   * Runs a command that names its nodes.
+   * Runs a command.
    *
+   * @param node that of a command without {@code --node}
    * @param pauses the way to wait between two attempts
    */
   public static CommandRun pausing(
-      NodeClient client, Consumer<Duration> pauses, String... arguments) {
-    return run(client, "unused:1", "", pauses, arguments);
+      NodeClient client, String node, Consumer<Duration> pauses, String... arguments) {
+    return run(client, node, "", pauses, arguments);
   }
 
   private static CommandRun run(

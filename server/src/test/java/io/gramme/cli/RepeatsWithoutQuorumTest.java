@@ -198,7 +198,8 @@ class RepeatsWithoutQuorumTest {
 
   private static CommandRun run(String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
-    all.addAll(List.of("--type", "carts", "--node", ring.address()));
-    return CommandRun.pausing(LocalRing.CLIENT, pause -> {}, all.toArray(String[]::new));
+    all.addAll(List.of("--type", "carts"));
+    return CommandRun.pausing(
+        LocalRing.CLIENT, ring.address(), pause -> {}, all.toArray(String[]::new));
   }
 }

@@ -22,6 +22,7 @@ record Audit(World world, Ring ring) {
     new Settling(world, ring).await();
     if (ring.isWhole()) Waiting.until(AGREEMENT, this::compareAll);
     else compareReads();
+    new SecurityAudit(world, ring).run();
   }
 
   /** The shorter audit of a ring that the step should not have touched. */
@@ -29,6 +30,7 @@ record Audit(World world, Ring ring) {
     new Settling(world, ring).await();
     if (ring.isWhole()) Waiting.until(AGREEMENT, this::checkedExport);
     else compareReads();
+    new SecurityAudit(world, ring).run();
   }
 
   private void compareReads() {
@@ -49,7 +51,7 @@ record Audit(World world, Ring ring) {
   private ExportFile checkedExport() {
     Path file = world.folder.resolve("audit.jsonl");
     Folders.deleteFile(Path.of(file + ".position"));
-    world.commands.look("export -o %s --node %s", file, ring.address()).requireDone();
+    world.commands.at(ring).look("export -o %s", file).requireDone();
     ExportFile export = ExportFile.read(file);
     Optional<String> wrong = differences(export, ring.losses::of);
     if (wrong.isPresent()) throw new Fault("in %s, %s", ring, wrong.get());
@@ -135,7 +137,7 @@ record Audit(World world, Ring ring) {
   static Map<String, JsonNode> replicas(Ring ring, Key key) {
     Map<String, JsonNode> replicas = new TreeMap<>();
     for (String id : ring.running()) {
-      JsonNode replica = Response.document(ring.address(id), key.replicaPath());
+      JsonNode replica = Response.document(ring.host(id), key.replicaPath());
       Fault.require(replica.has("held"), "%s of %s cannot read %s: %s", id, ring, key, replica);
       replicas.put(id, replica);
     }
@@ -156,9 +158,11 @@ record Audit(World world, Ring ring) {
   }
 
   private void compareQuery(String path, String field, Set<String> expected) {
-    String last = ring.address(ring.members.lastKey());
+    Host last = ring.host(ring.members.lastKey());
+    Response response = Response.of(ring.login.at(ring), "GET", last, path, Map.of(), "");
+    Fault.require(response.status() == 200, "in %s, %s returns %s", ring, path, response);
     Set<String> found = new TreeSet<>();
-    for (JsonNode result : Response.document(last, path).path(field))
+    for (JsonNode result : response.tree().path(field))
       found.add(result.isTextual() ? result.asText() : result.toString());
     Fault.require(
         found.equals(expected), "in %s, %s returns %s, not %s", ring, path, found, expected);

@@ -3,6 +3,7 @@ package io.gramme.drill;
 import static java.util.stream.Collectors.toSet;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 
 /** The backup of one member. */
@@ -19,7 +20,7 @@ record Backup(Path file, String id, Night night) {
   /** The directory into which it was restored. */
   Site.Disk restoredIn(Path folder) {
     Set<Key> keys = night.content().keys().stream().filter(this::hasReplicaOf).collect(toSet());
-    return new Site.Disk(folder, id, history(), night.content(), keys);
+    return new Site.Disk(folder, id, history(), night.content(), keys, List.of());
   }
 
   boolean hasReplicaOf(Key key) {

@@ -19,7 +19,7 @@ final class BackupSteps {
       Commands commands = scene.world().commands;
       // The manual forbids a pause between them.
       Waiting.together(
-          ring.running(), id -> commands.run("backup --node %s", ring.address(id)).requireDone());
+          ring.running(), id -> commands.on(ring.host(id)).run("backup").requireDone());
       Night.Form form = ring.isWhole() ? Night.Form.ONE_BY_ONE : Night.Form.ONE_MEMBER;
       scene.world().backups.onBackups(ring, form, ring.running());
     } else if (ring.isWhole()) backUpAll(scene);
@@ -58,7 +58,7 @@ final class BackupSteps {
 
   static void backUpOne(Scene scene, String id) {
     scene.world().backups.awaitNextNight(false);
-    scene.world().commands.run("backup --node %s", scene.ring().address(id)).requireDone();
+    scene.world().commands.on(scene.ring().host(id)).run("backup").requireDone();
     scene.world().backups.onBackups(scene.ring(), Night.Form.ONE_MEMBER, List.of(id));
   }
 

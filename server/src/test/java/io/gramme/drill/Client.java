@@ -10,8 +10,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Reads and writes at one member, and tells the model. It reads a key before it changes it, and
- * leaves it alone if the stopped member takes the quorum of that read.
+ * Reads and writes at one member as a user, and tells the model. It reads a key before it changes
+ * it, and leaves it alone if the stopped member takes the quorum of that read.
  */
 record Client(Ring ring, String member) {
 
@@ -20,7 +20,7 @@ record Client(Ring ring, String member) {
 
   /** Reads from a quorum of primaries, and compares the result with the model. */
   Optional<Read> read(Key key) {
-    Response response = Response.get(ring.address(member), key.updatePath() + "?pr=quorum");
+    Response response = send("GET", key.updatePath() + "?pr=quorum", Map.of(), "");
     if (response.status() == 503 && mayFail(key)) return Optional.empty();
     Fault.require(
         response.isDone() || response.status() == 404, "a read of %s returns %s", key, response);
@@ -107,7 +107,7 @@ record Client(Ring ring, String member) {
   }
 
   private Response send(String method, String path, Map<String, String> headers, String body) {
-    return Response.of(method, ring.address(member), path, headers, body);
+    return Response.of(ring.login.at(ring), method, ring.host(member), path, headers, body);
   }
 
   private static Map<String, String> context(Read read) {

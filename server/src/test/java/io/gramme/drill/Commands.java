@@ -3,18 +3,23 @@ package io.gramme.drill;
 import static java.util.stream.Collectors.joining;
 
 import io.gramme.cli.CommandRun;
-import io.gramme.cli.LocalRing;
 import io.gramme.cli.session.ConnectionOptions;
+import io.gramme.cli.session.HttpNodeClient;
 import io.gramme.cli.session.NodeClient;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
-/** Runs the commands of an operator in this process, and notes them in the transcript. */
-record Commands(Transcript transcript) {
+/**
+ * Runs the commands of an operator in this process, and notes them in the transcript.
+ *
+ * @param host that on which they run; empty for one without a node
+ */
+record Commands(Transcript transcript, Optional<Host> host) {
 
   private static final Duration LONGEST = Duration.ofMinutes(2);
 
@@ -64,6 +69,15 @@ record Commands(Transcript transcript) {
     }
   }
 
+  Commands on(Host other) {
+    return new Commands(transcript, Optional.of(other));
+  }
+
+  /** The commands on the host of the first member that runs. */
+  Commands at(Ring ring) {
+    return on(ring.host());
+  }
+
   /** Interrupts a command before it receives the response to its nth write. */
   static Predicate<ObjectRequest> atWrite(int number) {
     AtomicInteger writes = new AtomicInteger();
@@ -92,16 +106,18 @@ record Commands(Transcript transcript) {
 
   private Outcome noted(Outcome outcome) {
     String lines = outcome.err().lines().limit(6).map(it -> "\n  " + it).collect(joining());
-    transcript.add("gramme %s -> %d%s", outcome.command(), outcome.exit(), lines);
+    String prompt = host.map(it -> it.name() + "$ ").orElse("");
+    transcript.add("%sgramme %s -> %d%s", prompt, outcome.command(), outcome.exit(), lines);
     return outcome;
   }
 
-  private static Outcome execute(String command, Predicate<ObjectRequest> interruption, int haste) {
+  private Outcome execute(String command, Predicate<ObjectRequest> interruption, int haste) {
     Line line = new Line(interruption);
     try {
       CommandRun run =
           CommandRun.pausing(
-              new Client(line, LocalRing.CLIENT),
+              new Client(line, HttpNodeClient.withTimeout(LONGEST, host.map(Host::localNode))),
+              host.map(Host::address).orElse("unused:1"),
               time -> Waiting.pause(time.dividedBy(haste)),
               command.strip().split(" +"));
       if (!line.isCut) return new Outcome(command, run.exit(), run.out(), run.err());

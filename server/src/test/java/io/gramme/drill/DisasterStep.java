@@ -80,6 +80,7 @@ final class DisasterStep {
   private void replaceDisk(String id, boolean hasSurvivor) {
     Host host = ring.members.get(id);
     ring.site.wipe(host);
+    ring.keys.putOnDisk(id, List.of());
     if (disks.containsKey(id)) DiskSteps.install(scene, disks.get(id), host, hasSurvivor);
   }
 
@@ -88,7 +89,7 @@ final class DisasterStep {
       scene.note("pause");
       Waiting.pause(PAUSE);
     }
-    ring.site.start(Map.of(start.id(), ring.members.get(start.id())));
+    scene.enrolment().start(Map.of(start.id(), ring.members.get(start.id())));
   }
 
   /**

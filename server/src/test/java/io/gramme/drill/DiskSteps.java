@@ -46,7 +46,7 @@ final class DiskSteps {
   static void awaitLaterSyncMark(Ring ring, Site.Disk disk) {
     String id = disk.id();
     String directory =
-        Response.document(ring.address(id), "/internal/self").path("directory").asText();
+        Response.document(ring.host(id), "/internal/self").path("directory").asText();
     long copied = new RunningDisk(disk.folder()).syncMarkOf(directory);
     for (Host host : ring.members.values())
       Waiting.until(
@@ -149,10 +149,23 @@ final class DiskSteps {
       start(scene, disk.id(), host, List.of(disk));
       return;
     }
-    ring.site.start(Map.of(disk.id(), host));
-    awaitRefusal(ring, disk.id(), host, owner.isPresent() ? "runs at" : "another ring");
+    startForeign(scene, disk, host, owner);
     ring.site.wipe(host);
     start(scene, disk.id(), host, List.of());
+  }
+
+  /** Only a ring with the same key can name a disk of another history. No token lets it in. */
+  private static void startForeign(Scene scene, Site.Disk disk, Host host, Optional<Ring> owner) {
+    Ring ring = scene.ring();
+    // A token must come from another member.
+    ring.keys.putOnDisk(disk.id(), List.of());
+    Enrolment enrolment = scene.enrolment();
+    enrolment.launch(Map.of(disk.id(), host));
+    List<String> keys = ring.keys.atStart(disk.ringKeys());
+    if (owner.filter(it -> it.keys.current.equals(keys)).isPresent())
+      awaitRefusal(ring, disk.id(), host, "runs at");
+    else if (ring.keys.current.equals(keys)) awaitRefusal(ring, disk.id(), host, "another ring");
+    if (ring.keys.file.isEmpty()) enrolment.requireRefusal(host, enrolment.token(), "another ring");
   }
 
   /**
@@ -161,11 +174,11 @@ final class DiskSteps {
    */
   private static void awaitRefusal(Ring ring, String id, Host host, String reason) {
     String other = ring.running().stream().filter(it -> !it.equals(id)).findFirst().orElseThrow();
-    String own = Response.document(ring.address(other), "/internal/self").path("ring_id").asText();
+    String own = Response.document(ring.host(other), "/internal/self").path("ring_id").asText();
     AtomicReference<String> foreign = new AtomicReference<>();
     Waiting.until(
         () -> {
-          foreign.set(Response.document(host.address(), "/internal/self").path("ring_id").asText());
+          foreign.set(Response.document(host, "/internal/self").path("ring_id").asText());
           Fault.require(!foreign.get().isEmpty(), "%s has not read its ring", host.name());
         });
     Fault.require(
@@ -173,8 +186,8 @@ final class DiskSteps {
     Waiting.until(
         () -> {
           String seen =
-              Response.get(ring.address(other), "/admin/overview").body()
-                  + Response.get(host.address(), "/admin/overview").body();
+              Response.get(ring.host(other), "/admin/overview").body()
+                  + Response.get(host, "/admin/overview").body();
           Fault.require(seen.contains(reason), "no status says \"%s\" of the disk", reason);
         });
   }
@@ -183,12 +196,13 @@ final class DiskSteps {
     Ring ring = scene.ring();
     Host host = ring.spareHost(scene.random());
     install(scene, disk, host, true);
-    ring.site.start(Map.of(disk.id(), host));
-    JsonNode epoch = Response.document(ring.address(), "/admin/ring").path("epoch");
+    scene.enrolment().launch(Map.of(disk.id(), host));
+    scene.enrolment().enrol(disk.id(), host);
+    JsonNode epoch = Response.document(ring.host(), "/admin/ring").path("epoch");
     Waiting.until(
         () ->
             Fault.require(
-                Response.document(host.address(), "/admin/ring").path("epoch").equals(epoch),
+                Response.document(host, "/admin/ring").path("epoch").equals(epoch),
                 "the former member %s does not learn that it has left",
                 disk.id()));
     ring.site.wipe(host);
@@ -204,6 +218,7 @@ final class DiskSteps {
   static void install(Scene scene, Site.Disk disk, Host host, boolean isNoticed) {
     scene.note("copy %s, a directory of %s, to %s", disk.folder(), disk.id(), host.name());
     Folders.copy(disk.folder(), host.data());
+    scene.ring().keys.putOnDisk(disk.id(), disk.ringKeys());
     if (isNoticed && scene.random().nextInt(4) > 0) return;
     scene.note("delete its %s", PERMIT);
     Folders.deleteFile(host.data().resolve(PERMIT));
@@ -213,7 +228,7 @@ final class DiskSteps {
   private static Host emptyHost(Scene scene, String id) {
     Host old = scene.ring().members.get(id);
     scene.site().wipe(old);
-
+    scene.ring().keys.putOnDisk(id, List.of());
     return scene.random().nextInt(3) == 0 ? scene.ring().spareHost(scene.random()) : old;
   }
 
@@ -221,7 +236,7 @@ final class DiskSteps {
     Ring ring = scene.ring();
     new StartedDisks(ring, Set.of(id), older).permitLosses(Losses.Row.LOST_DISK, true);
     ring.members.put(id, host);
-    ring.site.start(Map.of(id, host));
+    scene.enrolment().start(Map.of(id, host));
     ring.onWhole();
   }
 }

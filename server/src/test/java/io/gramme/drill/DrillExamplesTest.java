@@ -16,7 +16,7 @@ class DrillExamplesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "a restore beside its original joins it | 5 restore-beside/earlier/a/5",
+        "a restore beside its original joins it | 5 restore-beside/earlier-key/a/5",
         "one older backup revives deleted keys | 17 reap/keys/a/0 failed-backup/all/a/41 restore-ring/newest/a/80",
         "a restored node starts after a reaping | 49 restore-node/later/a/25 reap/keys/a/83 old-disk/latest/a/67",
         "a new ring deletes the backups of a lost one | 1 new-ring/in-place/a/1 backup/keep-1/a/1",
@@ -25,7 +25,7 @@ class DrillExamplesTest {
         "an export continues at another ring | 58 export/interrupted/a/43 new-ring/in-place/a/84 export/all/a/2",
         "hidden siblings return after empty | 22 empty/reset/a/23",
         "empty ignores the write quorum | 58 stop/one/a/2 empty/plain/a/20",
-        "a restored ring takes a disk of its original | 53 restore-ring/earlier/a/5 old-disk/latest/a/33",
+        "a restored ring takes a disk of its original | 53 restore-ring/earlier-key/a/5 old-disk/latest/a/33",
         "only the seeds show another ring | 1 move/all/a/8 new-ring/in-place/a/25 old-disk/latest/a/46",
         "a hint keeps a hidden sibling | 65 stop/one/a/58 write/values/a/60 start/one/a/1",
         "an import finds a key with hidden siblings equal | 1001 restore-into/own/a/29",
@@ -36,7 +36,7 @@ class DrillExamplesTest {
         "a new mirror follows one that has ended | 7006 mirror/once/a/29 empty/plain/b/82 mirror/once/b/67 mirror/once/a/15",
         "a copy repeats the start count of its original | 31 stop/one/a/52 props/siblings/a/61 import/overwrite/a/66 old-disk/latest/a/13",
         "an old disk sends a key to a former replica | 32 stop/one/a/8 start/one/a/74 resize/commit/a/93 write/siblings/a/88 old-disk/latest/a/70",
-        "a mirror finds a key with hidden siblings equal | 39 mirror/interrupted/a/34 restore-ring/earlier/a/65 restore-beside/earlier/a/43 mirror/once/b/64",
+        "a mirror finds a key with hidden siblings equal | 39 mirror/interrupted/a/34 restore-ring/earlier/a/65 restore-beside/earlier-key/a/43 mirror/once/b/64",
         "a snapshot of the last run looks like a crash | 1 wipe/snapshot/a/1",
         "a snapshot drops the only copy | 7333 disaster/three/a/5",
         "all primaries are empty without a warning | 7352 disaster/three/a/34",

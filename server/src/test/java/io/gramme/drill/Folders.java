@@ -1,5 +1,6 @@
 package io.gramme.drill;
 
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 
 import java.io.IOException;
@@ -48,6 +49,10 @@ final class Folders {
   static void move(Path from, Path to) {
     create(to.getParent());
     unchecked(() -> Files.move(from, to));
+  }
+
+  static void replace(Path from, Path to) {
+    unchecked(() -> Files.move(from, to, ATOMIC_MOVE));
   }
 
   static Path create(Path folder) {

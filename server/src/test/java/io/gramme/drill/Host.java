@@ -1,9 +1,12 @@
 package io.gramme.drill;
 
+import io.gramme.cli.session.LocalNode;
+import io.gramme.cluster.tls.CertificatePaths;
 import io.gramme.process.RestartingNode;
 import io.gramme.process.WholeNode;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -29,6 +32,7 @@ record Host(String name, Path folder, Path backups, Ports ports) {
   private static final String SETTINGS =
       """
       gramme {
+        open = false
         ring.partitions = 8, pb.port = 0, dev.faults = on, http.shutdown-timeout = 200ms
         tombstones { grace = 3s, reap-delay = 300ms, scan-every = 500ms }
         expiry { scan-every = 500ms, margin = 100ms }
@@ -52,15 +56,31 @@ record Host(String name, Path folder, Path backups, Ports ports) {
     return folder.resolve("data");
   }
 
-  RestartingNode start(String id, List<Host> seeds) {
+  CertificatePaths certificates() {
+    return CertificatePaths.in(data().resolve("access/tls"));
+  }
+
+  /** What the command line of this host reads from the run directory. */
+  LocalNode localNode() {
+    return new LocalNode(address(), Optional.of(certificates()), Optional.of(data()));
+  }
+
+  RestartingNode start(String id, List<Host> seeds, Optional<Path> keyFile) {
     String addresses =
         seeds.stream().map(seed -> '"' + seed.address() + '"').collect(Collectors.joining(","));
     return new RestartingNode(
         SETTINGS
             + """
             gramme { node.id = %s, data-dir = "%s", backup.dir = "%s", seeds = [%s] }
-            gramme { http.port = %d, artery.base-port = %d }
+            gramme { http.port = %d, artery.base-port = %d, tls.ring-key-file = "%s" }
             """
-                .formatted(id, data(), backups, addresses, ports.http(), ports.artery()));
+                .formatted(
+                    id,
+                    data(),
+                    backups,
+                    addresses,
+                    ports.http(),
+                    ports.artery(),
+                    keyFile.map(Path::toString).orElse("")));
   }
 }

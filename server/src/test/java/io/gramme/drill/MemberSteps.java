@@ -2,6 +2,8 @@ package io.gramme.drill;
 
 import static java.util.stream.Collectors.joining;
 
+import io.gramme.cluster.tls.RingKeyFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
@@ -40,7 +42,7 @@ final class MemberSteps {
     moved.forEach((id, host) -> Folders.move(transit.resolve(id), host.data()));
     scene.note("move the data directories of %s", moved.keySet());
     ring.members.putAll(moved);
-    ring.site.start(moved);
+    scene.enrolment().start(moved);
     ring.onWhole();
   }
 
@@ -55,18 +57,16 @@ final class MemberSteps {
         commitWithAll(scene);
       }
       Host host = ring.members.remove(id);
-      if (!isStaged) nameMembers(scene);
+      if (!isStaged) nameMembers(scene, ring.host());
       retire(scene, host);
       return;
     }
     String id = ring.newId();
     Host host = startNew(scene, id);
-    if (isStaged) {
-      scene.world().commands.run("join %s --node %s", ring.address(), host.address()).requireDone();
-      commitWithAll(scene);
-    }
+    if (isStaged) commitWithAll(scene);
+    Host member = ring.host();
     ring.members.put(id, host);
-    if (!isStaged) nameMembers(scene);
+    if (!isStaged) nameMembers(scene, member);
   }
 
   /** Replaces a member by a node with a new id. The stopped member counts as dead. */
@@ -75,6 +75,7 @@ final class MemberSteps {
     String old = scene.victim();
     String id = ring.newId();
     Host host = startNew(scene, id);
+    scene.world().commands.at(ring).run("clear").requireDone();
     scene.atRing("replace %s %s", old, host.address()).requireDone();
     Outcome commit =
         commit(
@@ -88,33 +89,30 @@ final class MemberSteps {
           ring.onlyOn(old).stream().filter(it -> commit.says(it.bucket().inWarnings())).toList());
       for (Key key : ring.onlyOn(old))
         ring.losses.permit(key, Losses.Row.FORCED_REMOVAL, Permitted.ABSENT);
-      scene.world().commands.run("commit --force --node %s", ring.address()).requireDone();
+      scene.world().commands.at(ring).run("commit --force").requireDone();
     }
     ring.members.put(id, host);
     ring.onWhole();
     retire(scene, ring.members.remove(old));
   }
 
+  /** Starts a node, which stages its join: with a token, or with the key file and seeds. */
   private static Host startNew(Scene scene, String id) {
     Host host = scene.ring().spareHost(scene.random());
-    scene.site().start(id, host, List.of());
-    awaitStart(host);
+    scene.ring().keys.putOnDisk(id, List.of());
+    scene.enrolment().launch(Map.of(id, host));
+    if (!scene.enrolment().enrol(id, host))
+      Waiting.until(
+          () -> {
+            Outcome staged = scene.world().commands.at(scene.ring()).look("changes");
+            Fault.require(staged.says(id), "%s stages no join: %s", id, staged);
+          });
     return host;
   }
 
-  /** Waits as {@code start --no-wait} does for a node without a ring. */
-  static void awaitStart(Host host) {
-    Waiting.until(
-        () -> {
-          Response ready = Response.get(host.address(), "/health/ready");
-          Fault.require(
-              ready.isDone() || ready.body().contains("no ring"), "%s: %s", host.name(), ready);
-        });
-  }
-
-  private static void nameMembers(Scene scene) {
+  private static void nameMembers(Scene scene, Host member) {
     String all = scene.ring().members.values().stream().map(Host::address).collect(joining(" "));
-    scene.world().commands.run("resize %s --drain 0 --timeout 90", all).requireDone();
+    scene.world().commands.on(member).run("resize %s --drain 0 --timeout 90", all).requireDone();
   }
 
   /** A plan objects while a member is stopped. Its remedy is to start that member. */
@@ -122,19 +120,18 @@ final class MemberSteps {
     Optional<String> stopped = scene.ring().stopped();
     if (stopped.isPresent()) {
       commit(scene, refusal -> refusal.says(stopped.get())).requireRefusal("start it");
-      scene.site().start(Map.of(stopped.get(), scene.ring().members.get(stopped.get())));
-      scene.ring().onWhole();
+      scene.enrolment().startStopped();
     }
     commit(scene, any -> false);
   }
 
   /** Repeats a commit while its objections can pass, as that to a node that has just started. */
   private static Outcome commit(Scene scene, Predicate<Outcome> isLasting) {
-    String node = scene.ring().address();
+    Commands commands = scene.world().commands.at(scene.ring());
     AtomicReference<Outcome> last = new AtomicReference<>();
     Waiting.until(
         () -> {
-          last.set(scene.world().commands.run("commit --node %s", node));
+          last.set(commands.run("commit"));
           if (!isLasting.test(last.get())) last.get().requireDone();
         });
     return last.get();
@@ -144,8 +141,12 @@ final class MemberSteps {
   private static void retire(Scene scene, Host host) {
 
     new Settling(scene.world(), scene.ring()).await();
-    if (scene.site().isRunning(host))
-      Waiting.until(() -> Response.document(host.address(), "/health/may-stop"));
+    if (scene.site().isRunning(host)) {
+      Waiting.until(() -> Response.document(host, "/health/may-stop"));
+      Path key = RingKeyFile.in(host.data()).path();
+      Waiting.until(() -> Fault.require(Files.notExists(key), "a former member keeps %s", key));
+      Strangers.requireClosed(host);
+    }
     scene.site().wipe(host);
   }
 }

@@ -9,6 +9,13 @@ final class Mirrors {
 
   private static final int MAX_REMEDIES = 5;
 
+  /** The permissions that the manual lists for the two users of a mirror. */
+  private static final String AT_SOURCE =
+      "get,index,list_keys,list_buckets,get_bucket,get_bucket_type,observe";
+
+  private static final String AT_TARGET =
+      "get,put,index,list_buckets,get_bucket,set_bucket,get_bucket_type,set_bucket_type,observe,operate";
+
   /** The content of each target after the last run into it. */
   private final Map<History, Model> afterLastRun = new HashMap<>();
 
@@ -22,9 +29,14 @@ final class Mirrors {
     for (Bucket bucket : world.buckets)
       if (source.model().has(bucket, "gramme_changes", "false"))
         PropertySteps.set(source, bucket, Map.of("gramme_changes", "true"));
+    String name = "mirror-" + world.newText();
+    String users =
+        Login.add(world, source.ring(), name, AT_SOURCE).options("--from-")
+            + " "
+            + Login.add(world, target.ring(), name, AT_TARGET).options("--");
     boolean resynchronizes = wasWrittenByClients(target.ring());
     for (int remedies = 0; ; remedies++) {
-      Outcome outcome = run(source, target.ring(), resynchronizes);
+      Outcome outcome = run(source, target.ring(), resynchronizes ? users + " --resync" : users);
       if (outcome.isDone() || outcome.isInterrupted()) break;
       Fault.require(outcome.exit() == Outcome.REFUSED, "%s", outcome);
       Fault.require(remedies < MAX_REMEDIES, "the remedies do not help: %s", outcome);
@@ -41,12 +53,11 @@ final class Mirrors {
     return target.model.keys().stream().anyMatch(key -> target.model.hasChanged(key, mirrored));
   }
 
-  private Outcome run(Scene source, Ring target, boolean resynchronizes) {
+  private Outcome run(Scene source, Ring target, String options) {
     Path state = source.world().folder.resolve("mirror" + folders);
     String command =
         "mirror --from %s --into %s --state %s --once %s"
-            .formatted(
-                source.ring().address(), target.address(), state, resynchronizes ? "--resync" : "");
+            .formatted(source.ring().address(), target.address(), state, options);
     Outcome outcome = source.world().commands.run(target, source.interruption(12), command);
     Model content = source.model();
     if (outcome.isDone()) {

@@ -8,6 +8,7 @@ import java.util.Map;
  *
  * @param number grows with the time
  * @param content the model of the ring then
+ * @param login the user of its clients then
  * @param members all members, also those without a backup
  */
 record Night(
@@ -15,6 +16,7 @@ record Night(
     Night.Form form,
     History history,
     Model content,
+    Login login,
     List<String> members,
     Map<Key, List<String>> preferences) {
 
@@ -28,7 +30,13 @@ record Night(
   static Night of(int number, Form form, Ring ring) {
     List<String> members = List.copyOf(ring.members.keySet());
     return new Night(
-        number, form, ring.history, ring.model.copy(), members, Map.copyOf(ring.preferences));
+        number,
+        form,
+        ring.history,
+        ring.model.copy(),
+        ring.login,
+        members,
+        Map.copyOf(ring.preferences));
   }
 
   boolean isComplete() {

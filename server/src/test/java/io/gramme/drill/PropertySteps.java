@@ -52,7 +52,7 @@ final class PropertySteps {
 
   /** The properties of the model, as a member has them. */
   static Map<String, String> read(Ring ring, String id, Bucket bucket) {
-    JsonNode all = Response.document(ring.address(id), bucket.path() + "/props").path("props");
+    JsonNode all = Response.document(ring.host(id), bucket.path() + "/props").path("props");
     Map<String, String> properties = new TreeMap<>();
     for (String name : ring.model.properties(bucket).keySet()) {
       JsonNode value = all.path(name);

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.URL;
 import java.util.Map;
 import java.util.Objects;
 
@@ -22,21 +21,27 @@ record Response(int status, String context, String body) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int TIMEOUT_MILLIS = 70_000;
 
-  static Response get(String address, String path) {
-    return of("GET", address, path, Map.of(), "");
+  /** Reads as the operator of a host. */
+  static Response get(Host host, String path) {
+    return of(Caller.operatorOf(host), "GET", host, path, Map.of(), "");
   }
 
   /** Reads a document, which the node must return. */
-  static JsonNode document(String address, String path) {
-    Response response = get(address, path);
-    Fault.require(response.status == 200, "%s%s returns %s", address, path, response);
+  static JsonNode document(Host host, String path) {
+    Response response = get(host, path);
+    Fault.require(response.status == 200, "%s%s returns %s", host.address(), path, response);
     return response.tree();
   }
 
   static Response of(
-      String method, String address, String path, Map<String, String> headers, String body) {
+      Caller caller,
+      String method,
+      Host host,
+      String path,
+      Map<String, String> headers,
+      String body) {
     try {
-      var http = (HttpURLConnection) new URL("http://" + address + path).openConnection();
+      HttpURLConnection http = caller.open(host.address(), path);
       http.setRequestMethod(method);
       http.setReadTimeout(TIMEOUT_MILLIS);
       http.setRequestProperty("Accept", "application/json");

@@ -26,14 +26,24 @@ final class RestoreSteps {
   private static void restore(Scene scene, Site site) {
     World world = scene.world();
     Map<String, Host> before = site.ring.map(it -> Map.copyOf(it.members)).orElse(Map.of());
+    List<String> saved =
+        scene.variant().endsWith("-key")
+            ? SecuritySteps.printedKeys(world.commands.at(scene.ring()))
+            : List.of();
     world.clear(site);
     Path directories = world.newPath("restored");
     BackupChoice used =
-        scene.is("newest")
+        scene.variant().startsWith("newest")
             ? fromFolders(scene, directories)
             : fromFiles(scene, earlierNight(scene), directories);
     Night newest = used.newest();
-    Ring ring = new Ring(site, world.historyAfter(newest.history()), newest.content().copy());
+    Ring ring =
+        new Ring(
+            site,
+            world.historyAfter(newest.history()),
+            newest.content().copy(),
+            world.newPath("ca"));
+    ring.login = newest.login();
     ring.preferences.putAll(newest.preferences());
     permitLosses(ring, used, directories);
     for (String id : used.newest().members())
@@ -43,7 +53,27 @@ final class RestoreSteps {
     for (Backup backup : used.backups())
       Folders.move(directories.resolve(backup.id()), ring.members.get(backup.id()).data());
     site.ring = Optional.of(ring);
-    site.start(ring.members);
+    if (saved.isEmpty()) startWithTokens(scene.at(ring), used.backups().get(0).id());
+    else startWithKey(scene.at(ring), saved, scene.ring().keys.authorities);
+  }
+
+  private static void startWithTokens(Scene scene, String first) {
+    Enrolment enrolment = scene.enrolment();
+    enrolment.launch(scene.ring().members);
+    enrolment.beginAt(first);
+    enrolment.enrolMembers();
+  }
+
+  /** The clients keep the {@code ca.pem} of the ring whose key was saved. */
+  private static void startWithKey(Scene scene, List<String> saved, Path authorities) {
+    KeyModel keys = scene.ring().keys;
+    Path file = scene.world().newPath("ring-key");
+    scene.note("give all nodes the saved key in %s", file);
+    Folders.write(file, saved);
+    keys.current = saved;
+    keys.file = Optional.of(file);
+    Folders.copy(authorities, keys.authorities);
+    scene.enrolment().launch(scene.ring().members);
   }
 
   /** The operator has chosen the backups, so their older states need no warning. */
@@ -127,11 +157,11 @@ final class RestoreSteps {
   private static Outcome send(Scene scene, String from) {
     Ring ring = scene.otherSite().ring.orElseThrow();
     String command = "restore --from %s --into %s".formatted(from, ring.address());
-    Commands commands = scene.world().commands;
+    Commands commands = scene.world().commands.at(ring);
     Outcome outcome = commands.run(ring, scene.interruption(4), command);
     if (outcome.isInterrupted()) outcome = commands.run("%s", command);
     if (outcome.isDone()) return outcome;
-    JsonNode buckets = Response.document(ring.address(), "/buckets?buckets=true").path("buckets");
+    JsonNode buckets = Response.document(ring.host(), "/buckets?buckets=true").path("buckets");
     if (buckets.isEmpty()) return outcome;
     Fault.require(!scene.world().backups.leavesChoiceOpen(), "keys were sent, but %s", outcome);
     RingSteps.create(scene.world(), ring.site);
@@ -144,7 +174,7 @@ final class RestoreSteps {
     BackupChoice night = scene.world().backups.lastCompleteNight();
     if (night.newest().history().equals(ring.history)) {
       String command = "restore --from %s --into %s".formatted(night.files(), ring.address());
-      scene.world().commands.run("%s", command).requireRefusal("--from-backup");
+      scene.world().commands.at(ring).run("%s", command).requireRefusal("--from-backup");
       scene.world().audit(ring);
     }
     scene.world().imports.bringBack(scene, night);

@@ -17,11 +17,15 @@ final class Ring {
   final Site site;
   final History history;
   final Model model;
+  final KeyModel keys;
   final SortedMap<String, Host> members = new TreeMap<>();
   final Losses losses = new Losses();
 
   /** The preference list of each key, from the last audit of all members. */
   final Map<Key, List<String>> preferences = new HashMap<>();
+
+  /** The user of its clients, from its creation on. */
+  Login login;
 
   /** The status may warn of a backup that the drill has made fail. */
   boolean hasFailedBackup;
@@ -32,10 +36,11 @@ final class Ring {
   private Model atStop;
   private int lastNumber;
 
-  Ring(Site site, History history, Model model) {
+  Ring(Site site, History history, Model model, Path authorities) {
     this.site = site;
     this.history = history;
     this.model = model;
+    keys = new KeyModel(authorities);
   }
 
   Optional<String> stopped() {
@@ -58,25 +63,34 @@ final class Ring {
   /** A copy of a member's disk, with the content of the ring when that member last took part. */
   Site.Disk diskOf(String id, Path copy) {
     Model content = stopped.equals(Optional.of(id)) ? atStop : model.copy();
-    Set<Key> keys = new HashSet<>();
+    Set<Key> replicas = new HashSet<>();
     preferences.forEach(
         (key, list) -> {
-          if (list.subList(0, content.replicas(key.bucket())).contains(id)) keys.add(key);
+          if (list.subList(0, content.replicas(key.bucket())).contains(id)) replicas.add(key);
         });
-    return new Site.Disk(copy, id, history, content, keys);
+    return new Site.Disk(copy, id, history, content, replicas, keys.onDisk(id));
   }
 
   List<String> running() {
     return members.keySet().stream().filter(id -> !stopped.equals(Optional.of(id))).toList();
   }
 
+  Host host(String id) {
+    return members.get(id);
+  }
+
+  /** The host of the first member that runs. */
+  Host host() {
+    return host(running().get(0));
+  }
+
   String address(String id) {
-    return members.get(id).address();
+    return host(id).address();
   }
 
   /** The address of the first member that runs. */
   String address() {
-    return address(running().get(0));
+    return host().address();
   }
 
   List<String> primaries(Key key) {

@@ -1,7 +1,5 @@
 package io.gramme.drill;
 
-import static java.util.stream.Collectors.joining;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +35,8 @@ final class RingSteps {
       if (!bucket.typeProperty.isEmpty())
         world
             .commands
-            .run("types create %s %s --node %s", bucket.type, bucket.typeProperty, ring.address())
+            .at(ring)
+            .run("types create %s %s", bucket.type, bucket.typeProperty)
             .requireDone();
     new Settling(world, ring).await();
     return ring;
@@ -46,13 +45,16 @@ final class RingSteps {
   /** Replaces whatever runs at a site by a new, empty ring. */
   static Ring create(World world, Site site) {
     world.clear(site);
-    Ring ring = new Ring(site, world.newHistory(), new Model(world.buckets));
+    Ring ring = new Ring(site, world.newHistory(), new Model(world.buckets), world.newPath("ca"));
     for (Host host : site.hosts.subList(0, MEMBERS)) ring.members.put(ring.newId(), host);
-    site.start(ring.members);
+    Enrolment enrolment = new Enrolment(world, ring);
+    enrolment.launch(ring.members);
     site.ring = Optional.of(ring);
-    String members = ring.members.values().stream().map(Host::address).collect(joining(" "));
-    for (Host host : ring.members.values()) MemberSteps.awaitStart(host);
-    world.commands.run("create %s --node %s", members, ring.address()).requireDone();
+    enrolment.beginAt(ring.members.firstKey());
+    world.commands.at(ring).run("create").requireRefusal("Enrol the others");
+    enrolment.enrolMembers();
+    world.commands.at(ring).run("create").requireDone();
+    SecuritySteps.addClientUser(world, ring, "shop");
     new Settling(world, ring).await();
     return ring;
   }

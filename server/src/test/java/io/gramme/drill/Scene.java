@@ -2,7 +2,6 @@ package io.gramme.drill;
 
 import io.gramme.cli.session.ObjectRequest;
 import java.util.Collection;
-import java.util.Map;
 import java.util.Random;
 import java.util.function.Predicate;
 
@@ -45,18 +44,22 @@ record Scene(World world, Ring ring, String variant, Random random) {
     return ring.stopped().orElse(any);
   }
 
+  Enrolment enrolment() {
+    return new Enrolment(world, ring);
+  }
+
   Client client() {
     return new Client(ring, one(ring.running()));
   }
 
-  /** Runs a command at any running member. */
+  /** Runs a command at any running member. Unless that is the first, a certificate is the proof. */
   Outcome atRing(String format, Object... arguments) {
     return atRing(any -> false, format.formatted(arguments));
   }
 
   Outcome atRing(Predicate<ObjectRequest> interruption, String command) {
     String node = ring.address(one(ring.running()));
-    return world.commands.run(ring, interruption, command + " --node " + node);
+    return world.commands.at(ring).run(ring, interruption, command + " --node " + node);
   }
 
   /** Selects a write at which the variant {@code interrupted} ends its command. */
@@ -76,9 +79,7 @@ record Scene(World world, Ring ring, String variant, Random random) {
   /** Starts the stopped member, if there is one, and audits the ring. */
   void makeWhole() {
     if (ring.isWhole()) return;
-    String id = ring.stopped().orElseThrow();
-    site().start(Map.of(id, ring.members.get(id)));
-    ring.onWhole();
+    enrolment().startStopped();
     world.audit(ring);
   }
 

@@ -29,7 +29,7 @@ record Settling(World world, Ring ring) {
 
   private void checkMembers(String id) {
     Map<String, String> seen = new TreeMap<>();
-    for (JsonNode member : Response.document(ring.address(id), "/admin/members"))
+    for (JsonNode member : Response.document(ring.host(id), "/admin/members"))
       seen.put(
           member.path("id").asText(),
           member.path("reachable").asBoolean() ? member.path("http").asText() : "stopped");
@@ -41,16 +41,15 @@ record Settling(World world, Ring ring) {
   }
 
   private void checkCaughtUp(String id) {
-    Response.document(ring.address(id), "/health/settled");
-    JsonNode hints = Response.document(ring.address(id), "/admin/hints");
+    Response.document(ring.host(id), "/health/settled");
+    JsonNode hints = Response.document(ring.host(id), "/admin/hints");
     Fault.require(
         hints.path("hints").asLong() == 0 && hints.path("partitions_pending_repair").isEmpty(),
         "%s of %s has hints: %s",
         id,
         ring,
         hints);
-    boolean isSettled =
-        Response.document(ring.address(id), "/admin/ring").path("settled").asBoolean();
+    boolean isSettled = Response.document(ring.host(id), "/admin/ring").path("settled").asBoolean();
     Fault.require(isSettled, "%s of %s still has transfers", id, ring);
   }
 
@@ -58,7 +57,7 @@ record Settling(World world, Ring ring) {
   private void checkOneIdentity() {
     Set<String> identities = new TreeSet<>();
     for (String id : ring.running()) {
-      JsonNode self = Response.document(ring.address(id), "/internal/self");
+      JsonNode self = Response.document(ring.host(id), "/internal/self");
       String founders = self.path("ring_founders").asText();
       Fault.require(!founders.endsWith("ffffffffffffffff"), "%s of %s stays open", id, ring);
       identities.add(self.path("ring_id").asText());
@@ -68,7 +67,7 @@ record Settling(World world, Ring ring) {
 
   /** Requires a status without warnings, apart from those of possible losses, which it notes. */
   void checkStatus() {
-    Outcome status = world.commands.look("status --cluster --json --node %s", ring.address());
+    Outcome status = world.commands.at(ring).look("status --cluster --json");
     if (status.isDone()) return;
     JsonNode problems = Response.parse(status.out()).path("problems");
     Fault.require(!problems.isEmpty(), "%s", status);

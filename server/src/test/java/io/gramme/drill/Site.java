@@ -21,8 +21,15 @@ final class Site {
    *
    * @param content the model of its ring when the directory was last current
    * @param keys those of which it had a replica then
+   * @param ringKeys none after a restore
    */
-  record Disk(Path folder, String id, History history, Model content, Set<Key> keys) {}
+  record Disk(
+      Path folder,
+      String id,
+      History history,
+      Model content,
+      Set<Key> keys,
+      List<String> ringKeys) {}
 
   final String name;
   final List<Host> hosts;
@@ -41,14 +48,22 @@ final class Site {
     this.transcript = transcript;
   }
 
-  /** Starts nodes, whose seeds are the hosts of this site. */
-  void start(Map<String, Host> nodes) {
-    Waiting.together(nodes.keySet(), id -> start(id, nodes.get(id), hosts));
+  /**
+   * Starts nodes. Their seeds are the hosts of this site, but a token must do for an empty disk.
+   */
+  void start(Map<String, Host> nodes, Optional<Path> keyFile) {
+    Waiting.together(
+        nodes.keySet(),
+        id -> {
+          Host host = nodes.get(id);
+          boolean hasSeeds = keyFile.isPresent() || Files.exists(host.data());
+          start(id, host, hasSeeds ? hosts : List.of(), keyFile);
+        });
   }
 
-  void start(String id, Host host, List<Host> seeds) {
+  private void start(String id, Host host, List<Host> seeds, Optional<Path> keyFile) {
     transcript.add("start %s on %s (%s)", id, host.name(), host.address());
-    running.put(host, host.start(id, seeds));
+    running.put(host, host.start(id, seeds, keyFile));
   }
 
   void stop(Collection<Host> stopped) {

@@ -11,11 +11,11 @@ enum Subject {
   EVERYTHING(List.of(Kind.values())),
   BACKUPS_OF_ONE_RING(
       "write reap replace old-disk disaster backup failed-backup read-backups restore-ring"
-          + " restore-node"),
+          + " restore-node user rotate"),
   BULK_WORK("write reap stop start props new-ring empty import export mirror"),
   TWO_RINGS(
       "write reap stop start move old-disk backup restore-ring restore-beside restore-into new-ring"
-          + " export mirror");
+          + " export mirror rotate");
 
   final List<Kind> kinds;
 

@@ -18,6 +18,9 @@ final class World implements AutoCloseable {
   final Imports imports = new Imports();
   final Mirrors mirrors = new Mirrors();
 
+  /** The users that the clients of any ring have had. */
+  final List<Login> logins = new ArrayList<>();
+
   private int lastNumber;
   private int lastHistory;
 
@@ -25,7 +28,7 @@ final class World implements AutoCloseable {
     this.folder = folder;
     this.buckets = buckets;
     transcript = new Transcript(folder);
-    commands = new Commands(transcript);
+    commands = new Commands(transcript, Optional.empty());
     backups = new BackupFolder(folder.resolve("backups"), transcript);
     sites =
         List.of(

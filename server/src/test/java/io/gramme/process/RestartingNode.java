@@ -15,9 +15,10 @@ import io.gramme.http.probe.RingProbe;
 import io.gramme.node.Node;
 import io.gramme.node.Protection;
 import io.gramme.redis.RedisPort;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -30,8 +31,8 @@ public final class RestartingNode {
   private static final Config DEFAULTS = Configuration.load();
 
   private final Config config;
-  private final HttpPeerProbe probe =
-      new HttpPeerProbe(Duration.ofSeconds(2), Map.of(), Optional.empty());
+  private final Protection protection;
+  private final HttpPeerProbe probe;
   private final PeerClocks clocks = new PeerClocks();
   private final SteadyClock clock;
   private final FrontEnd frontEnd;
@@ -42,13 +43,19 @@ public final class RestartingNode {
   /** Starts a node with these settings, and returns when its ports are open. */
   public RestartingNode(String settings) {
     config = ConfigFactory.parseString(settings).withFallback(DEFAULTS);
+    try {
+      protection = Protection.open(config);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    probe = new HttpPeerProbe(Duration.ofSeconds(2), Map.of(), protection.tls());
     clock = Node.clock(config, clocks::latest);
     frontEnd =
         new FrontEnd(
             new ReloadedSettings(config, () -> config),
             clocks,
             probe,
-            Optional.empty(),
+            protection.certificates(),
             new HttpPorts(),
             FrontEnd.pbPort(config),
             new RedisPort(RedisSettings.from(config)));
@@ -62,7 +69,7 @@ public final class RestartingNode {
     node =
         Node.start(
             config,
-            new Node.PeerClients(peers, client, client, client, clock, Protection.NONE),
+            new Node.PeerClients(peers, client, client, client, clock, protection),
             FrontEnd.CHANGE_KINDS);
     frontEnd.open(node);
     node.whenEnded()
@@ -91,6 +98,7 @@ public final class RestartingNode {
       ended.orTimeout(2, TimeUnit.MINUTES).join();
     } finally {
       probe.close();
+      protection.close();
     }
   }
 }
