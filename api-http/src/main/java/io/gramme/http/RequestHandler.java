@@ -251,6 +251,7 @@ final class RequestHandler implements Responder {
   }
 
   private Response tooLarge(Request head) {
+    if (Trait.ENROLMENT.appliesTo(head)) return RingKeyResource.tooLarge();
     if (BatchResource.serves(head.route()))
       return Response.text(413, "a batch has at most " + BatchResource.MAX_BODY_BYTES + " bytes\n");
     return Response.text(413, KeyRules.valueTooLarge(settings.limits()) + "\n");

@@ -43,6 +43,11 @@ public final class RingKeyResource {
     this.requests = new OperatorRequests(limits);
   }
 
+  /** The response to an enrolment above its limit. */
+  public static Response tooLarge() {
+    return Response.text(413, "an enrolment has at most " + MAX_ENROLMENT_BYTES + " bytes\n");
+  }
+
   /** {@code GET /admin/security/ca}. */
   public DeferredResponse authorities(Request request) {
     return OperatorRequests.answered(done(keys.authorities()));
@@ -86,6 +91,8 @@ public final class RingKeyResource {
     if (!peer.isEncrypted())
       return DeferredResponse.now(
           Response.text(426, "an enrolment needs https\n").with("Upgrade", "TLS/1.2"));
+    // A small body arrives with its head, so the server has not checked it.
+    if (request.body().size() > MAX_ENROLMENT_BYTES) return DeferredResponse.now(tooLarge());
     AtomicInteger count =
         enrolments.asMap().computeIfAbsent(peer.address(), any -> new AtomicInteger());
     if (count.incrementAndGet() > MAX_ENROLMENTS)

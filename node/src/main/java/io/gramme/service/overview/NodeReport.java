@@ -102,6 +102,9 @@ public final class NodeReport {
       Installation installation,
       MemberSettings member) {}
 
+  /** The directory ends its repair a moment before the view shows its partitions as verified. */
+  private volatile boolean isFirstComparison;
+
   /**
    * The data from disk.
    *
@@ -120,6 +123,7 @@ public final class NodeReport {
   public NodeReport(Sources sources) {
     this.sources = sources;
     this.startedMillis = sources.view().nowMillis();
+    isFirstComparison = sources.directory().isEmptied();
     if (sources.directory().damageSetAside() || sources.hints().damageSetAside())
       damageMillis = startedMillis;
   }
@@ -130,6 +134,7 @@ public final class NodeReport {
     Set<String> current = new HashSet<>();
     if (!sources.admin().readiness().isReady()) current.add(NOT_READY);
     if (!sources.view().antiEntropy().unverified().isEmpty()) current.add(UNVERIFIED);
+    else isFirstComparison = sources.directory().isEmptied();
     if (!sources.view().reports().withoutVote().orElse(Set.of()).isEmpty())
       current.add(WITHOUT_VOTE);
     for (Incoming each : sources.view().reports().transfers().incoming())
@@ -320,7 +325,7 @@ public final class NodeReport {
   private boolean isEmptyFounder() {
     RingState state = sources.view().state();
     DataDirectory own = sources.directory();
-    return own.isEmptied()
+    return isFirstComparison
         && state.isAsCreated()
         && state
             .addresses()

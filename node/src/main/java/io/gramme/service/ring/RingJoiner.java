@@ -1,8 +1,10 @@
 package io.gramme.service.ring;
 
+import io.gramme.cluster.liveness.NodeAddress;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.ringstate.MembershipStatus;
 import io.gramme.cluster.ringstate.RingProtocol;
+import io.gramme.cluster.ringstate.RingSnapshot;
 import io.gramme.cluster.ringstate.SeedClient;
 import io.gramme.core.model.Endpoint;
 import io.gramme.core.ring.RingIdentity;
@@ -22,6 +24,42 @@ record RingJoiner(
     if (view.membershipStatus().kind() == MembershipStatus.Kind.NOT_A_MEMBER)
       return joinAgain(seed);
     if (view.ring().isPresent()) return meet(seed);
+    return seeds
+        .ringSnapshot(seed.value())
+        .thenCompose(
+            bytes ->
+                bytes
+                    .map(RingSnapshot::of)
+                    .filter(snapshot -> snapshot.contains(self.id()))
+                    .map(snapshot -> takePlace(seed, snapshot))
+                    .orElseGet(() -> stage(seed)));
+  }
+
+  /** This node is a member with an empty disk, unless another process has its id. */
+  private CompletionStage<AdminResult> takePlace(Endpoint seed, RingSnapshot snapshot) {
+    String last =
+        snapshot.delta().addresses().of(self.id()).map(NodeAddress::http).orElse(self.http());
+    return seeds
+        .identify(last)
+        .thenCompose(
+            running -> {
+              if (running.filter(this::isOtherWithOwnId).isPresent())
+                return CompletableFuture.completedStage(
+                    AdminResult.refused(
+                        "node %s is already a member of the ring, at %s: set a different gramme.node.id"
+                            .formatted(self.id(), last)));
+              String done = "node " + self.id() + " takes its place in the ring of " + seed;
+              return keeper
+                  .ask(replyTo -> new RingProtocol.Adopt(snapshot.toBytes(), replyTo))
+                  .thenApply(reply -> reply.result(adopted -> new Confirmation(done)));
+            });
+  }
+
+  private boolean isOtherWithOwnId(NodeDescriptor node) {
+    return node.id().equals(self.id()) && !node.directoryId().equals(self.directoryId());
+  }
+
+  private CompletionStage<AdminResult> stage(Endpoint seed) {
     return seeds
         .stage(seed.value(), new Change.Join(self.member()), self)
         .thenApply(

@@ -178,16 +178,19 @@ final class TokenExchange {
     String id = admin.self().id();
     if (!response.hasRing())
       return done(id + " is enrolled. Next, on the host of " + seed + ": " + command("create"));
-    boolean isMember =
-        !view.state().isBlank()
-            && view.membershipStatus().kind() != MembershipStatus.Kind.NOT_A_MEMBER;
-    // A member needs the seed only if its peers have moved, and refuses otherwise.
+    // A member needs the seed only if its peers have moved, and refuses otherwise. They can also
+    // give an empty node its ring first.
     return ring.join(seed)
         .thenCompose(
             result ->
-                isMember
+                isMember() && !(result instanceof AdminResult.Done)
                     ? done(id + " has the key of its ring.")
                     : CompletableFuture.completedStage(result));
+  }
+
+  private boolean isMember() {
+    return !view.state().isBlank()
+        && view.membershipStatus().kind() != MembershipStatus.Kind.NOT_A_MEMBER;
   }
 
   private NodeTls tls() {
