@@ -105,7 +105,8 @@ class SecureStartTest {
       for (int host : MEMBERS) awaitRenewal(host);
 
       HOSTS.typed(4, "echo " + token + " | " + GRAMME + "join -");
-      commit();
+      HOSTS.await(1, GRAMME + "plan");
+      HOSTS.typed(1, GRAMME + "commit && " + GRAMME + "transfers --watch");
       assertThat(HOSTS.typed(4, GRAMME + CART)).contains("milk");
 
       HOSTS.typed(2, GRAMME + "secure rotate");
@@ -117,8 +118,7 @@ class SecureStartTest {
     for (int host = 1; host <= 4; host++) assertThat(ringKey(host)).doesNotContain(key.strip());
     assertFails(4, "join " + token, "another ring key");
 
-    HOSTS.typed(1, GRAMME + "leave n4");
-    commit();
+    HOSTS.typed(2, GRAMME + "resize --drain 0 10.0.0.11:8098 10.0.0.12:8098 10.0.0.13:8098");
     Waiting.that("n4 deletes the ring key").until(() -> Files.notExists(keyFile(4)));
     HOSTS.typed(4, GRAMME + "stop");
   }
@@ -202,11 +202,6 @@ class SecureStartTest {
 
   private static String start(int host) {
     return GRAMME + "start --conf conf/sample-three-hosts/node" + host + ".conf";
-  }
-
-  private static void commit() {
-    HOSTS.await(1, GRAMME + "plan");
-    HOSTS.typed(1, GRAMME + "commit && " + GRAMME + "transfers --watch");
   }
 
   private static String newToken() {
