@@ -48,12 +48,8 @@ public final class LocalRing {
     this.ports = ports;
     this.furtherSettings = furtherSettings;
     for (int member = 0; member < ports.size(); member++) start(member);
-    String members =
-        running.values().stream()
-            .map(node -> '"' + node.address() + '"')
-            .collect(Collectors.joining(",", "{\"members\":[", "]}"));
-    ObjectRequest create = json("POST", "/admin/ring/create", members);
-    until(() -> send(create).isDone() || read(0, "/admin/ring").has("epoch"));
+    List<String> members = running.values().stream().map(WholeNode::address).toList();
+    until(() -> running.get(0).createRing(members));
     awaitSettled();
   }
 

@@ -9,6 +9,7 @@ import io.gramme.api.connection.ConnectionSettings;
 import io.gramme.config.Configuration;
 import io.gramme.config.RedisSettings;
 import io.gramme.core.causality.SteadyClock;
+import io.gramme.core.model.Endpoint;
 import io.gramme.core.model.Host;
 import io.gramme.http.HttpPorts;
 import io.gramme.http.HttpSettings;
@@ -26,6 +27,7 @@ import io.gramme.redis.RedisConnection;
 import io.gramme.redis.RedisPort;
 import io.gramme.service.data.KeyValue;
 import io.gramme.service.query.Queries;
+import io.gramme.service.ring.RingAdmin;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -35,6 +37,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -62,7 +65,7 @@ public final class WholeNode {
    */
   public static WholeNode start(Path directory, String settings) throws Exception {
     WholeNode started = withoutRing(directory, settings);
-    await().atMost(TIMEOUT).until(started::isFounded);
+    await().atMost(TIMEOUT).until(() -> started.createRing(List.of(started.address)));
     await().atMost(TIMEOUT).until(() -> started.get("/health/ready").statusCode() == 200);
     return started;
   }
@@ -195,9 +198,11 @@ public final class WholeNode {
     return CLIENT.send(request.build(), BodyHandlers.ofString());
   }
 
-  private boolean isFounded() throws Exception {
-    return post("/admin/ring/create", "{\"members\": [\"" + address + "\"]}").statusCode() == 200
-        || get("/admin/ring").body().contains("\"epoch\"");
+  /** Tries to create a ring, as its operator. Returns whether the node has one. */
+  public boolean createRing(List<String> members) {
+    RingAdmin ring = node.services().ringAdmin();
+    ring.createRing(members.stream().map(Endpoint::new).toList()).toCompletableFuture().join();
+    return node.services().admin().self().ringEpoch().orElse(0L) > 0;
   }
 
   /** Stops the node and waits until its data directory is closed. */
