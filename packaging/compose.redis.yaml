@@ -12,7 +12,8 @@ services:
     image: gramme
     entrypoint: [bash, -c]
     command: ["echo 'types.redis.gramme_consistent = true' | gramme apply - --wait 300"]
-    environment: {GRAMME_NODE: "n1:8098"}
+    environment: {GRAMME_NODE: "n1:8098", GRAMME_RING_KEY_FILE: /etc/gramme/key/ring-key}
+    volumes: ["key:/etc/gramme/key:ro"]
     depends_on:
       create: {condition: service_completed_successfully}
 
