@@ -32,6 +32,9 @@ storage:
   # Empty: the default class of the cluster.
   className: ""
 
+# The time in UTC of the nightly backup, such as "02:30", and the number of nights that each node keeps. Empty: no backups.
+backupAt: ""
+backupKeep: 2
 # An existing claim for the backups, which all pods can mount at once. Empty: each node backs up to its own volume.
 backupClaim: ""
 
@@ -47,7 +50,12 @@ setupSecret: ""
 settings: ""
 jvmOptions: ""
 
-# An existing Secret with ca.pem, and with POD.key and POD.pem for each pod. Empty: no certificates.
+# Lets the ring serve every pod of the cluster without TLS and a user. It does not open a ring that is closed.
+open: false
+# An existing Secret whose key "ring-key" has the ring key. Empty: the chart creates RELEASE-key once, and keeps it.
+# Argo CD and other tools that run helm template need this value.
+keySecret: ""
+# For your own CA, in place of a ring key: an existing Secret with ca.pem, and with POD.key and POD.pem for each pod.
 tlsSecret: ""
 
 # The two Jobs that change the members, and the one for the set-up.
@@ -58,16 +66,10 @@ jobs:
   timeout: 3600
   # Lets an upgrade begin although a member is down or must not stop. Members still leave before a smaller size.
   skipStopCheck: false
-  # Set it when all nodes have their certificates, and before "secure clients require".
-  https: false
-  # A user with the permissions observe and operate, and an existing Secret whose key "secret" has the user's secret.
-  # The Job for the set-up also needs the permissions of apply.
-  user: ""
-  userSecret: ""
 
 # Resources for the Prometheus Operator, which must be installed.
 monitoring:
-  # A PodMonitor that scrapes the nodes, over https if jobs.https is set.
+  # A PodMonitor that scrapes the nodes.
   podMonitor: false
   # A PrometheusRule with the alerts of conf/monitoring.
   rules: false
@@ -75,7 +77,10 @@ monitoring:
   labels: {}
   # Give each ring of one Prometheus another job, or a healthy ring hides the loss of another.
   job: gramme
-  # An existing Secret whose keys "user" and "secret" name a user with the permission observe.
+  # The ConfigMap whose key "ca.pem" has the output of gramme ca. Empty: RELEASE-ca, or plain HTTP for an open ring.
+  caConfigMap: ""
+  # An existing Secret whose keys "user" and "secret" name a user with the permission observe. Empty: the chart adds the
+  # user podmonitor, and keeps its secret in RELEASE-monitoring.
   userSecret: ""
 
 # Set all three to null if the platform chooses them.

@@ -9,16 +9,16 @@
 {{- if lt (mulf (regexFind "[0-9.]+" .Values.memory) $bytes) 536870912.0 }}
 {{- fail "A node needs at least memory=512Mi." }}
 {{- end }}
-{{- if and .Values.jobs.https (not .Values.tlsSecret) }}
-{{- fail "jobs.https needs tlsSecret." }}
+{{- if and .Values.keySecret .Values.tlsSecret }}
+{{- fail "keySecret and tlsSecret exclude each other." }}
 {{- end }}
 {{- with .Values.jobs }}
-{{- if and (or .user .userSecret) (not (and .user .userSecret .https)) }}
-{{- fail "A login needs all of jobs.user, jobs.userSecret and jobs.https." }}
+{{- if and (or .user .userSecret) (not (and .user .userSecret $.Values.tlsSecret)) }}
+{{- fail "jobs.user and jobs.userSecret need each other, and tlsSecret. With a ring key, the Jobs need no user." }}
 {{- end }}
 {{- end }}
-{{- if and (.Values.monitoring).userSecret (not .Values.jobs.https) }}
-{{- fail "monitoring.userSecret needs jobs.https." }}
+{{- if and (.Values.monitoring).userSecret (not (include "gramme.monitorCa" .)) }}
+{{- fail "In an open ring, monitoring.userSecret needs monitoring.caConfigMap." }}
 {{- end }}
 {{- /* --reuse-values takes the size of the last successful release, although a later one that has timed out still grows the ring. */}}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name }}

@@ -8,7 +8,8 @@ metadata:
   labels: {{- include "gramme.labels" (list . "resize") | nindent 4 }}
 spec: {{- $spec | nindent 2 }}
 ---
-# Members leave before Helm removes their pods, and the others must be able to stop. If this Job fails, Helm changes nothing.
+# Members leave before Helm removes their pods, and the others must be able to stop and to start again.
+# If this Job fails, Helm changes nothing.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -19,7 +20,7 @@ metadata:
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
     helm.sh/hook-output-log-policy: hook-failed
 spec: {{- include "gramme.job" (list . "shrink") | nindent 2 }}
-{{- if .Values.setup }}
+{{- if ne (include "gramme.setup" .) "{}" }}
 {{- $apply := include "gramme.job" (list . "apply") }}
 ---
 # It waits for the ring itself.

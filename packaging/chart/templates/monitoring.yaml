@@ -16,14 +16,14 @@ spec:
       path: /metrics
       relabelings:
         - {action: replace, targetLabel: job, replacement: {{ quote $job }}}
-      {{- if $.Values.jobs.https }}
+      {{- with include "gramme.monitorCa" $ }}
       scheme: https
       tlsConfig:
-        ca: {secret: {name: {{ quote $.Values.tlsSecret }}, key: ca.pem}}
-        # Prometheus connects to the address of a pod, which no certificate has. Each has this name.
+        ca: {{ . }}
+        # Prometheus connects to the address of a pod, which a certificate can lack. Each has this name.
         serverName: localhost
       {{- end }}
-      {{- with .userSecret }}
+      {{- with .userSecret | default (include "gramme.monitorSecret" $) }}
       basicAuth:
         username: {name: {{ quote . }}, key: user}
         password: {name: {{ quote . }}, key: secret}

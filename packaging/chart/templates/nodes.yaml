@@ -56,7 +56,7 @@ spec:
             - name: GRAMME_HTTP_ADVERTISED
               value: $(GRAMME_NODE_ID).{{ include "gramme.suffix" . }}
             - name: GRAMME_SEEDS
-              value: {{ range until 3 }}{{ if . }},{{ end }}{{ $.Release.Name }}-{{ . }}.{{ include "gramme.suffix" $ }}{{ end }}
+              value: {{ include "gramme.addresses" (list . 3) }}
             {{- with .Values.jvmOptions }}
             - name: GRAMME_JVM_OPTIONS
               value: {{ quote . }}
@@ -100,10 +100,8 @@ spec:
             - {name: run, mountPath: /run/gramme}
             - {name: tmp, mountPath: /tmp}
             - {name: settings, mountPath: /usr/share/gramme/conf/application.conf, subPath: application.conf}
-            {{- if .Values.tlsSecret }}
-            # With subPath, the node would not see renewed certificates.
+            # With subPath, the node would not see a new key or certificate.
             - {name: tls, mountPath: /etc/gramme/tls, readOnly: true}
-            {{- end }}
             {{- if .Values.backupClaim }}
             - {name: backups, mountPath: /var/lib/gramme/backups}
             {{- end }}
@@ -115,10 +113,8 @@ spec:
             items:
               - path: application.conf
                 fieldRef: {fieldPath: "metadata.annotations['gramme/settings']"}
-        {{- with .Values.tlsSecret }}
         - name: tls
-          secret: {secretName: {{ quote . }}, defaultMode: 0440}
-        {{- end }}
+          secret: {secretName: {{ .Values.tlsSecret | default (include "gramme.keySecret" .) | quote }}, defaultMode: 0440}
         {{- with .Values.backupClaim }}
         - name: backups
           persistentVolumeClaim: {claimName: {{ quote . }}}
