@@ -100,18 +100,18 @@ record Accidents(Release ring, WritingClient client) {
   }
 
   private JsonNode self() {
-    return Lab.json(ring.get(ring.pod(0), "/internal/self").body());
+    return Lab.json(ring.getAsOperator(ring.pod(0), "/internal/self").body());
   }
 
   void shrinkWithoutMember() {
     if (ring.pods().size() < 5) ring.upgrade(5);
-    List<String> before = ring.pods().stream().map(Lab::processOf).toList();
+    List<String> before = ring.processes();
     Lab.signal("STOP", ring.pod(4));
     awaitUnreachable(4);
     assertThat(Lab.attempt("helm upgrade --wait " + ring.arguments(3)).exit()).isOne();
     assertThat(Lab.run("kubectl logs job/" + ring.name() + "-shrink"))
         .contains(ring.pod(4) + " is to leave, but is unreachable");
-    assertThat(ring.pods().stream().map(Lab::processOf)).isEqualTo(before);
+    assertThat(ring.processes()).isEqualTo(before);
     Lab.signal("CONT", ring.pod(4));
     ring.assertMembers();
 
@@ -137,7 +137,7 @@ record Accidents(Release ring, WritingClient client) {
   }
 
   private void pauseBeforeUpdate() {
-    List<String> before = ring.pods().stream().map(Lab::processOf).toList();
+    List<String> before = ring.processes();
     Lab.signal("STOP", ring.pod(0));
     assertThat(Lab.attempt("helm upgrade --wait " + ring.arguments(3)).exit()).isOne();
     assertThat(Lab.run("kubectl logs job/" + ring.name() + "-shrink"))
@@ -145,7 +145,7 @@ record Accidents(Release ring, WritingClient client) {
     assertThat(Lab.attempt("kubectl exec " + ring.pod(1) + " -- gramme status --cluster").text())
         .contains("kubectl -n default describe pod " + ring.pod(0))
         .doesNotContain("gramme start");
-    assertThat(ring.pods().stream().map(Lab::processOf)).isEqualTo(before);
+    assertThat(ring.processes()).isEqualTo(before);
     Lab.signal("CONT", ring.pod(0));
     ring.awaitReady();
   }

@@ -2,12 +2,22 @@ package io.gramme.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** Runs the cases of the chart under a writing client, and then reads all acknowledged writes. */
 public final class ChartCases {
+  private static final List<String> DEFAULT_RING =
+      IntStream.rangeClosed(1, 11).mapToObj(String::valueOf).toList();
+
+  /** A new ring with an own CA, and the upgrades of an open and of a closed ring. */
+  private static final List<String> OTHER_RINGS = List.of("tls", "open", "closed");
+
   private final Release ring;
   private final WritingClient client;
   private final PlannedChanges changes;
@@ -21,19 +31,23 @@ public final class ChartCases {
   }
 
   /**
-   * @param numbers the cases to run, from 1 to 11, and {@code tls} for the second half of 8; none
-   *     for all
+   * @param names the cases to run: from 1 to 11 on a ring with the defaults, and those of {@link
+   *     #OTHER_RINGS}; none for all
    */
-  public static void main(String[] numbers) {
-    List<String> wanted = List.of(numbers);
+  public static void main(String[] names) {
+    Predicate<String> isWanted = it -> names.length == 0 || List.of(names).contains(it);
     try {
-      if (!wanted.equals(List.of("tls"))) {
-        Release plain = new Release("plain");
-        plain.install(3);
-        new ChartCases(plain).run(wanted);
-      }
-      if (wanted.isEmpty() || wanted.contains("tls"))
-        new ChartCases(secured()).run(List.of("1", "4", "6"));
+      assertThat(names).isSubsetOf(Iterables.concat(DEFAULT_RING, OTHER_RINGS));
+      if (DEFAULT_RING.stream().anyMatch(isWanted))
+        new ChartCases(installed(new Release("shop")))
+            .run(DEFAULT_RING.stream().filter(isWanted).toList());
+      // The image does not know these ids.
+      String ids = "ids.runAsUser=12345,ids.runAsGroup=12345,ids.fsGroup=23456";
+      if (isWanted.test("tls"))
+        new ChartCases(installed(new Release("own").withOwnCa().with(ids)))
+            .run(List.of("1", "4", "6"));
+      if (isWanted.test("open")) new ChartCases(Upgrades.openRing()).run(List.of("12", "13"));
+      if (isWanted.test("closed")) new ChartCases(Upgrades.ringWithOwnCa()).run(List.of("14"));
       System.out.println("The chart passed.");
       System.exit(0);
     } catch (RuntimeException | AssertionError e) {
@@ -46,7 +60,13 @@ public final class ChartCases {
     }
   }
 
+  private static Release installed(Release ring) {
+    ring.install(3);
+    return ring;
+  }
+
   private List<Case> cases() {
+    Upgrades upgrades = new Upgrades(ring, client);
     Accidents accidents = new Accidents(ring, client);
     return List.of(
         new Case("1", "install, and upgrade without a change", changes::repeatInstallation),
@@ -62,17 +82,17 @@ public final class ChartCases {
         new Case("8", "uninstall, and install on the same volumes", this::reinstall),
         new Case(
             "9", "pod 0 is paused before an upgrade, and during one", accidents::pauseDuringUpdate),
-        new Case("10", "a set-up, and the Redis port of the Service", this::applySetUp),
-        new Case("11", "the backup script of the manual", this::backUp));
+        new Case(
+            "10", "a set-up, the user of the PodMonitor, and the Redis port", this::applySetUp),
+        new Case("11", "the backup script and the restore of the manual", this::backUp),
+        new Case("12", "an open ring upgrades only with open: true", upgrades::upgradeOpenRing),
+        new Case("13", "that ring is closed", upgrades::closeRing),
+        new Case("14", "a ring with an own CA upgrades and grows", upgrades::upgradeClosedRing));
   }
 
   private void run(List<String> wanted) {
-    List<Case> cases = cases();
-    assertThat(wanted)
-        .filteredOn(it -> !it.equals("tls"))
-        .isSubsetOf(cases.stream().map(Case::number).toList());
-    for (Case each : cases) {
-      if (!wanted.isEmpty() && !wanted.contains(each.number())) continue;
+    for (Case each : cases()) {
+      if (!wanted.contains(each.number())) continue;
       long start = System.nanoTime();
       each.steps().run();
       ring.assertMembers();
@@ -100,24 +120,37 @@ public final class ChartCases {
   }
 
   private void applySetUp() {
-    Lab.run("kubectl create secret generic users --from-literal SHOP=" + "s".repeat(43));
+    String secret = "s".repeat(43);
+    Lab.run("kubectl create secret generic users --from-literal SHOP=" + secret);
+    Lab.addKind("monitoring.coreos.com", "PodMonitor");
     ring.with("redis=true,setupSecret=users,setup.types.redis.gramme_consistent=true")
         .with("setup.users.shop.secret_env=SHOP,setup.users.shop.grants.redis[0]=get")
+        .with("setup.users.shop.grants.redis[1]=put,monitoring.podMonitor=true")
+        .with("backupAt=02:30")
         .upgrade(ring.pods().size());
-    assertThat(Lab.run(ring.command("user list"))).containsPattern("shop .* get +redis");
+    String monitor =
+        Lab.run(
+            "kubectl get secret %s-monitoring -o go-template='{{.data.user|base64decode}}:{{.data.secret|base64decode}}'"
+                .formatted(ring.name()));
+    assertThat(ring.getAs(Optional.of(monitor), ring.pod(1), "/metrics").statusCode())
+        .isEqualTo(200);
 
-    // The cluster has no proxy for Services, so this takes an address and the port from the
-    // endpoints.
+    // The cluster has no proxy for Services, so its name leads to a pod, and this takes the port
+    // from the endpoints.
     String port =
         Lab.run(
                 "kubectl get endpointslices -l kubernetes.io/service-name=%s -o jsonpath='{.items[0].ports[?(@.name==\"redis\")].port}'"
                     .formatted(ring.name()))
             .strip();
-    String replies =
-        Lab.run(
-            "exec 3<>/dev/tcp/%s/%s; printf '%%s\\r\\n' '*3' '$3' SET '$1' a '$4' milk '*2' '$3' GET '$1' a >&3; timeout 30 head -n 3 <&3"
-                .formatted(ring.ready().get(0).address(), port));
-    assertThat(replies.lines()).containsExactly("+OK", "$4", "milk");
+    String service = ring.name() + Lab.DOMAIN;
+    String redis =
+        "redis-cli --tls --cacert %s -u redis://shop:%s@%s:%s "
+            .formatted(ring.authorities(), secret, service, port);
+    assertThat(Lab.run(redis + "SET a milk; " + redis + "GET a").lines())
+        .containsExactly("OK", "milk");
+    // Unlike redis-cli, curl compares the name with the certificate.
+    Lab.run(
+        "curl -fsS --cacert %s https://%s:8098/health/live".formatted(ring.authorities(), service));
   }
 
   /** A function that unpacks each archive stands in for the upload. */
@@ -130,41 +163,9 @@ public final class ChartCases {
         """
             .formatted(ring.name()));
     assertThat(Lab.run("scripts/gramme backup verify \"$LAB/backups\"")).contains(ring.pods());
-  }
-
-  /** A ring with TLS and enforced grants, under an id that the image does not know. */
-  private static Release secured() {
-    Release ring = new Release("secure");
-    String cert = "scripts/gramme cert %s --dir \"$LAB/ca\"";
-    Lab.run(cert.formatted("ca"));
-    StringBuilder files = new StringBuilder("ca.pem");
-    for (int number = 0; number < 5; number++) {
-      String pod = ring.pod(number);
-      Lab.run(cert.formatted("node " + pod + " --address " + ring.hostOf(pod)));
-      files.append(",%1$s.key=nodes/%1$s/node.key,%1$s.pem=nodes/%1$s/node.pem".formatted(pod));
-    }
-    Lab.run("cd \"$LAB/ca\"; kubectl create secret generic tls --from-file " + files);
-    ring.trust(Lab.FOLDER.resolve("ca/ca.pem"));
-    ring.with(
-            "tlsSecret=tls,jobs.https=true,ids.runAsUser=12345,ids.runAsGroup=12345,ids.fsGroup=23456")
-        .install(3);
-
+    Lab.run(ring.command("secure key") + " >\"$LAB/ring-key\"");
     Lab.run(
-        "kubectl create secret generic jobs --from-literal secret="
-            + addUser(ring, "jobs", "observe,operate"));
-    String secret = addUser(ring, "tester", "get,put,secure");
-    for (String step : List.of("clients require", "access watch", "access enforce --force"))
-      Lab.run(ring.command("secure " + step));
-    assertThat(ring.get(ring.pod(0), "/buckets/b/keys/k").statusCode()).isEqualTo(401);
-    ring.logIn("tester", secret);
-    ring.with("jobs.user=jobs,jobs.userSecret=jobs").upgrade(3);
-    return ring;
-  }
-
-  private static String addUser(Release ring, String name, String permissions) {
-    String secret =
-        Lab.json(Lab.run(ring.command("user add --json " + name))).required("secret").asText();
-    Lab.run(ring.command("grant " + name + " " + permissions + " on any"));
-    return secret;
+        "scripts/gramme restore --from \"$LAB/backups\" --into %s:8098 --ring-key-file \"$LAB/ring-key\""
+            .formatted(Lab.addressOf(ring.pod(0))));
   }
 }

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 
 /** The Kubernetes of {@code packaging/kubernetes-lab}: its commands, its API and its faults. */
@@ -164,6 +165,29 @@ final class Lab {
 
   static void startAll() {
     run("kubectl uncordon lab");
+  }
+
+  /** Lets the API store the resources of an operator program, which itself does not run. */
+  static void addKind(String group, String kind) {
+    run(
+        """
+        kubectl create -f - <<END
+        apiVersion: apiextensions.k8s.io/v1
+        kind: CustomResourceDefinition
+        metadata: {name: %3$s.%1$s}
+        spec:
+          group: %1$s
+          scope: Namespaced
+          names: {kind: %2$s, plural: %3$s}
+          versions:
+            - name: v1
+              served: true
+              storage: true
+              schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
+        END
+        """
+            .formatted(group, kind, kind.toLowerCase(Locale.ROOT) + "s"));
+    until(kind + " exists", () -> attempt("kubectl get " + kind).exit() == 0);
   }
 
   static void delayNames(int seconds) {

@@ -17,12 +17,14 @@ record PlannedChanges(Release ring, WritingClient client) {
     String before = Lab.run(state);
     client.assertNoFailureDuring(() -> ring.upgrade(3));
     assertThat(Lab.run(state)).isEqualTo(before);
+    ring.assertRejectsStrangers();
     assertThat(
             Lab.run(
                 ring.command(
                     "resize --shrink-only --timeout 10 " + ring.hostOf("absent") + ":8098")))
         .contains("no ring to shrink");
-    String render = "helm template " + ring.arguments(3);
+    // Without the cluster, the chart cannot look its Secret up.
+    String render = "helm template " + ring.arguments(3) + " | grep -v '^data: '";
     assertThat(Lab.run(render)).isEqualTo(Lab.run(render));
     String log = Lab.get(Lab.PODS + ring.pod(0) + "/log");
     assertThat(log).doesNotContain("scripts/gramme", "getHostAddress", "Other users can read");

@@ -29,10 +29,14 @@ final class Release {
   private static final String LAB_VALUES =
       "image.repository=localhost/gramme,image.tag=test,onePodPerHost=false,cpu=50m,memory=1Gi,terminationGracePeriodSeconds=240,settings=gramme.memory=1GiB,jvmOptions=-XX:TieredStopAtLevel=1";
 
+  private static final String CHART = "packaging/chart";
+
   private final String name;
   private final List<String> values = new ArrayList<>(List.of(LAB_VALUES));
   private volatile HttpClient client = builder().build();
   private volatile Optional<String> login = Optional.empty();
+  private String chart = CHART;
+  private boolean hasOwnCa;
   private int size = 3;
 
   Release(String name) {
@@ -61,15 +65,44 @@ final class Release {
     return this;
   }
 
-  /** The arguments of Helm for a size. */
-  String arguments(int nodes) {
-    return "%s packaging/chart --set %s,replicas=%d"
-        .formatted(name, String.join(",", values), nodes);
+  /** Selects the chart and the image of the latest release, until {@link #withThisVersion}. */
+  Release withReleasedVersion() {
+    chart = System.getenv("GRAMME_RELEASED") + "/" + CHART;
+    return with("image.tag=released");
   }
 
+  Release withThisVersion() {
+    chart = CHART;
+    return with("image.tag=test");
+  }
+
+  /** Creates a CA and the certificates of five pods, which have no addresses. */
+  Release withOwnCa() {
+    String cert = "scripts/gramme cert %s --dir " + Lab.FOLDER.resolve(name);
+    Lab.run(cert.formatted("ca"));
+    StringBuilder files = new StringBuilder("ca.pem");
+    for (int number = 0; number < 5; number++) {
+      String pod = pod(number);
+      Lab.run(cert.formatted("node " + pod + " --address " + hostOf(pod)));
+      files.append(",%1$s.key=nodes/%1$s/node.key,%1$s.pem=nodes/%1$s/node.pem".formatted(pod));
+    }
+    Lab.run(
+        "cd \"$LAB/%1$s\"; kubectl create secret generic %1$s-tls --from-file %2$s"
+            .formatted(name, files));
+    hasOwnCa = true;
+    return with("tlsSecret=" + name + "-tls");
+  }
+
+  /** The arguments of Helm for a size. */
+  String arguments(int nodes) {
+    return "%s %s --set %s,replicas=%d".formatted(name, chart, String.join(",", values), nodes);
+  }
+
+  /** The first installation of this version also logs in. */
   void install(int nodes) {
     Lab.run("helm install --wait " + arguments(nodes));
     size = nodes;
+    if (chart.equals(CHART) && login.isEmpty()) logIn();
     assertMembers();
   }
 
@@ -106,9 +139,29 @@ final class Release {
     Lab.until("all pods of " + name + " are ready", () -> ready().size() == size);
   }
 
-  /** Sends all later requests over https. */
-  void trust(Path authorities) {
-    try (InputStream in = Files.newInputStream(authorities)) {
+  /** It changes with each new pod and each restart of a container. */
+  List<String> processes() {
+    return pods().stream().map(Lab::processOf).toList();
+  }
+
+  /** Returns the secret of a new user. */
+  String addUser(String user, String permissions) {
+    String secret =
+        Lab.json(Lab.run(command("user add --json " + user))).required("secret").asText();
+    Lab.run(command("grant " + user + " " + permissions + " on any"));
+    return secret;
+  }
+
+  /** The file with the CA, after {@link #logIn}. */
+  Path authorities() {
+    return Lab.FOLDER.resolve(name).resolve("ca.pem");
+  }
+
+  /** Sends all later requests over https, as a new user. */
+  void logIn() {
+    if (!hasOwnCa)
+      Lab.run("mkdir \"$LAB/%s\"; %s >%s".formatted(name, command("ca"), authorities()));
+    try (InputStream in = Files.newInputStream(authorities())) {
       KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
       trusted.load(null, null);
       trusted.setCertificateEntry(
@@ -117,34 +170,53 @@ final class Release {
           builder()
               .sslContext(SSLContexts.custom().loadTrustMaterial(trusted, null).build())
               .build();
-      logIn("nobody", "none");
     } catch (IOException | GeneralSecurityException e) {
       throw new IllegalStateException(e);
     }
+    login = Optional.of("tester:" + addUser("tester", "get,put,list_buckets,observe,secure"));
   }
 
-  void logIn(String user, String secret) {
-    login =
-        Optional.of(
-            Base64.getEncoder()
-                .encodeToString((user + ":" + secret).getBytes(StandardCharsets.UTF_8)));
+  void assertRejectsStrangers() {
+    for (String pod : pods()) {
+      assertThat(getAs(Optional.empty(), pod, "/buckets/b/keys/k").statusCode()).isEqualTo(426);
+      assertThat(getAs(Optional.of("tester:wrong"), pod, "/buckets/b/keys/k").statusCode())
+          .isEqualTo(401);
+    }
   }
 
   HttpResponse<String> get(String pod, String path) {
-    return send(new Lab.Target(name, pod, Lab.addressOf(pod)), "GET", path, "");
+    return getAs(login, pod, path);
+  }
+
+  /** A node with an empty disk has no users. */
+  HttpResponse<String> getAsOperator(String pod, String path) {
+    String secret = Lab.run("kubectl exec " + pod + " -- cat /var/lib/gramme/data/access/operator");
+    return getAs(Optional.of("operator:" + secret), pod, path);
   }
 
   /**
-   * A certificate has only the name of its pod. Other requests use the address, as a Service does.
+   * @param user the name and the secret, with a colon; empty for plain HTTP
    */
+  HttpResponse<String> getAs(Optional<String> user, String pod, String path) {
+    return sendAs(user, new Lab.Target(name, pod, Lab.addressOf(pod)), "GET", path, "");
+  }
+
   HttpResponse<String> send(Lab.Target to, String method, String path, String body) {
-    String base = login.isPresent() ? "https://" + hostOf(to.pod()) : "http://" + to.address();
+    return sendAs(login, to, method, path, body);
+  }
+
+  /** It uses the address, as a Service does, unless the certificate lacks that. */
+  private HttpResponse<String> sendAs(
+      Optional<String> user, Lab.Target to, String method, String path, String body) {
+    String scheme = user.isPresent() ? "https://" : "http://";
+    String host = hasOwnCa ? hostOf(to.pod()) : to.address();
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(base + ":8098" + path))
+        HttpRequest.newBuilder(URI.create(scheme + host + ":8098" + path))
             .timeout(Duration.ofSeconds(30))
             .header("Content-Type", "text/plain")
             .method(method, HttpRequest.BodyPublishers.ofString(body));
-    login.ifPresent(it -> request.header("Authorization", "Basic " + it));
+    user.map(it -> Base64.getEncoder().encodeToString(it.getBytes(StandardCharsets.UTF_8)))
+        .ifPresent(it -> request.header("Authorization", "Basic " + it));
     return client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
   }
 
