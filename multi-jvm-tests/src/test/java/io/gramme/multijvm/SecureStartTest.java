@@ -30,7 +30,8 @@ class SecureStartTest {
 
   @RegisterExtension
   static final SampleHosts HOSTS =
-      new SampleHosts("-Dgramme.redis.port=6379 -Dgramme.dev.renew-after=15s");
+      new SampleHosts(
+          "-Dgramme.redis.port=6379 -Dgramme.dev.renew-after=15s -Dgramme.backup.at=02:30");
 
   private static final Document SAMPLE = Document.read(ROOT, "conf/sample-three-hosts/README.md");
   private static final List<Integer> MEMBERS = List.of(1, 2, 3);
@@ -149,12 +150,14 @@ class SecureStartTest {
     HOSTS.typed(3, GRAMME + "join " + newToken());
     assertStrangerIsRefused(3, HOSTS.data(3));
     HOSTS.await(3, HEALTHY);
-    assertThat(HOSTS.typed(3, GRAMME + CART + " --pr 3")).contains("milk");
+    HOSTS.await(3, GRAMME + CART + " --pr 3 | grep milk");
   }
 
   @Test
   @Order(6)
   void restoreKeepsAllLevelsAndNoKey() throws Exception {
+    // A ring without a backup does not wait for the night.
+    HOSTS.typed(1, "ls " + HOSTS.backups() + "/n[123]/*.complete");
     HOSTS.await(2, GRAMME + "backup --all");
     assertNoFileHas(ringKey(1).lines().findFirst().orElseThrow());
     MEMBERS.forEach(host -> HOSTS.typed(host, GRAMME + "stop"));
