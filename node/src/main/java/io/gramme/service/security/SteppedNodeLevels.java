@@ -82,7 +82,17 @@ public final class SteppedNodeLevels implements NodeLevels {
     if (now.level() == NodeLevel.REQUIRE || !view.membershipStatus().mayServe()) return;
     if (now.isChosen() && !view.exposure().isClosed()) return;
     NodeLevel next = NodeLevel.values()[now.level().ordinal() + 1];
+    if (next == NodeLevel.REQUIRE && !areAllEncrypted()) return;
     if (reasonsAgainst(next).isEmpty()) tls.adopt(now.changed(next));
+  }
+
+  /**
+   * A report only counts its plain peers. If an unreachable member were taken for that peer, the
+   * next level could end the connection between the two that still serve.
+   */
+  private boolean areAllEncrypted() {
+    return Stream.concat(Stream.of(Optional.of(tls.report())), others().stream().map(tls::report))
+        .allMatch(report -> report.filter(it -> it.encryptedPeers() == it.peers()).isPresent());
   }
 
   @Override

@@ -98,6 +98,14 @@ class SteppedNodeLevelsTest {
         new Peers(Map.of(BOB, new Peers.Peer(BOB, "pekko://gramme@bob:1", isReachable))));
   }
 
+  private void loseBobWithCertificate() {
+    RingState state = Nodes.founded(ANN, BOB);
+    MemberSupport support =
+        new MemberSupport(new TreeMap<>(Map.of(BOB, new MemberSupport.Entry(1, Set.of("tls")))));
+    view.publishState(state.merge(RingDelta.about(state.root()).with(support)));
+    publishBob(false);
+  }
+
   private void report(RingLevel level, int encryptedPeers) {
     TlsReport report =
         new TlsReport(
@@ -143,11 +151,7 @@ class SteppedNodeLevelsTest {
 
   @Test
   void risesWhileMemberWithCertificateIsUnreachable() {
-    RingState state = Nodes.founded(ANN, BOB);
-    MemberSupport support =
-        new MemberSupport(new TreeMap<>(Map.of(BOB, new MemberSupport.Entry(1, Set.of("tls")))));
-    view.publishState(state.merge(RingDelta.about(state.root()).with(support)));
-    publishBob(false);
+    loseBobWithCertificate();
     for (NodeLevel next : List.of(NodeLevel.SPEAK, NodeLevel.REQUIRE))
       assertThat(levels.change(next).toCompletableFuture().join())
           .isInstanceOf(AdminResult.Done.class);
@@ -161,6 +165,17 @@ class SteppedNodeLevelsTest {
 
     report(ACCEPT, 0);
     levels.raise();
+    assertThat(tls.level()).isEqualTo(SPEAK);
+  }
+
+  @Test
+  void doesNotRequireTlsByItselfWhileAnyConnectionIsPlain() {
+    loseBobWithCertificate();
+    view.publishMembershipStatus(new MembershipStatus(MembershipStatus.Kind.MEMBER, ""));
+    tls.adopt(SPEAK);
+
+    levels.raise();
+
     assertThat(tls.level()).isEqualTo(SPEAK);
   }
 
