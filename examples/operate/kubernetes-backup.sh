@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Backs up the Helm release "shop" to object storage. Adapt its name and the target of rclone.
+# Backs up the Helm release "shop" to object storage. Adapt its name, the target of rclone, and --keep to backupKeep.
 set -eo pipefail
 kubectl exec shop-0 -- gramme backup --all --keep 2
 size=$(kubectl get statefulset shop -o jsonpath='{.spec.replicas}')

@@ -128,6 +128,10 @@ public final class ChartCases {
         .with("setup.users.shop.grants.redis[1]=put,monitoring.podMonitor=true")
         .with("backupAt=02:30")
         .upgrade(ring.pods().size());
+    for (String pod : ring.pods()) {
+      String list = "kubectl exec %1$s -- ls /var/lib/gramme/backups/%1$s".formatted(pod);
+      Lab.until(pod + " has its first backup", () -> Lab.run(list).contains(".backup"));
+    }
     String monitor =
         Lab.run(
             "kubectl get secret %s-monitoring -o go-template='{{.data.user|base64decode}}:{{.data.secret|base64decode}}'"
