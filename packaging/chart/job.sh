@@ -5,16 +5,14 @@
 #   JOB_NODES     the first pods, with commas. An update reaches them last
 #   JOB_IS_OPEN   the value open
 #   JOB_IS_HOOK   whether no pod has changed yet
+#   JOB_LOGIN     folder with the ring key; or with ca.pem, the certificate of the first pod, and the secret of JOB_USER
 #   JOB_USER      the value jobs.user
 set -euo pipefail
-
-# It has the ring key. With an own CA, it has ca.pem, the certificate of the first pod, and the secret of JOB_USER.
-login=/etc/gramme/login
 
 # Whether the ring serves a command with these variables: serves [NAME=VALUE...]
 serves() { env "$@" gramme members --node "$JOB_NODES" >/dev/null 2>&1; }
 
-serves_strangers() { serves || { [ -e $login/ca.pem ] && serves GRAMME_CA=$login/ca.pem; }; }
+serves_strangers() { serves || { [ -e "$JOB_LOGIN/ca.pem" ] && serves "GRAMME_CA=$JOB_LOGIN/ca.pem"; }; }
 
 if $JOB_IS_HOOK && ! $JOB_IS_OPEN && serves_strangers; then
   echo 'This ring serves clients without a user, so its pods would not start again. To keep it open, add "open: true" to your' \
@@ -23,16 +21,16 @@ if $JOB_IS_HOOK && ! $JOB_IS_OPEN && serves_strangers; then
 fi
 
 operator=()
-if [ -e $login/ring-key ]; then
-  operator=("GRAMME_RING_KEY_FILE=$login/ring-key")
-elif [ -e $login/ca.pem ]; then
+if [ -e "$JOB_LOGIN/ring-key" ]; then
+  operator=("GRAMME_RING_KEY_FILE=$JOB_LOGIN/ring-key")
+elif [ -e "$JOB_LOGIN/ca.pem" ]; then
   # The command line presents the certificate that its run directory names.
-  mkdir -p /tmp/run
-  echo 127.0.0.1:8098 >/tmp/run/address
-  echo $login >/tmp/run/tls-dir
-  operator=(GRAMME_RUN=/tmp/run)
+  run=$(mktemp -d)
+  echo 127.0.0.1:8098 >"$run/address"
+  echo "$JOB_LOGIN" >"$run/tls-dir"
+  operator=("GRAMME_RUN=$run")
 fi
-user=("GRAMME_CA=$login/ca.pem" "GRAMME_USER=$JOB_USER" "GRAMME_SECRET_FILE=$login/secret")
+user=("GRAMME_CA=$JOB_LOGIN/ca.pem" "GRAMME_USER=$JOB_USER" "GRAMME_SECRET_FILE=$JOB_LOGIN/secret")
 
 # The operator comes first, because a new pod has no users.
 if { $JOB_IS_OPEN || [ -n "$JOB_USER" ]; } && ! serves "${operator[@]}"; then

@@ -163,6 +163,7 @@ spec:
         - {name: JOB_NODES, value: {{ quote $nodes }}}
         - {name: JOB_IS_OPEN, value: {{ .Values.open | default false | quote }}}
         - {name: JOB_IS_HOOK, value: {{ eq $task "shrink" | quote }}}
+        - {name: JOB_LOGIN, value: /etc/gramme/login}
         - {name: JOB_USER, value: {{ .Values.jobs.user | default "" | quote }}}
       {{- if eq $task "apply" }}
       {{- with .Values.setupSecret }}

@@ -167,9 +167,10 @@ public final class ChartCases {
         """
             .formatted(ring.name()));
     assertThat(Lab.run("scripts/gramme backup verify \"$LAB/backups\"")).contains(ring.pods());
+    // The manual restores into a new ring, which needs no --force.
     Lab.run(ring.command("secure key") + " >\"$LAB/ring-key\"");
     Lab.run(
-        "scripts/gramme restore --from \"$LAB/backups\" --into %s:8098 --ring-key-file \"$LAB/ring-key\""
+        "scripts/gramme restore --force --from \"$LAB/backups\" --into %s:8098 --ring-key-file \"$LAB/ring-key\""
             .formatted(Lab.addressOf(ring.pod(0))));
   }
 }

@@ -179,7 +179,8 @@ final class Release {
   void assertRejectsStrangers() {
     for (String pod : pods()) {
       assertThat(getAs(Optional.empty(), pod, "/buckets/b/keys/k").statusCode()).isEqualTo(426);
-      assertThat(getAs(Optional.of("tester:wrong"), pod, "/buckets/b/keys/k").statusCode())
+      assertThat(
+              getAs(Optional.of("tester:" + "w".repeat(43)), pod, "/buckets/b/keys/k").statusCode())
           .isEqualTo(401);
     }
   }
