@@ -19,6 +19,8 @@ create_network() {
 # Creates a container with a network of its own: create_container NAME ADDRESS
 create_container() {
   containers[$1]=$(buildah from localhost/gramme-test)
+  # buildah can mount the VOLUME of the image over the one of Compose.
+  buildah config --volume /var/lib/gramme- "${containers[$1]}"
   ip netns add "$1"
   ip link add "$1" type veth peer name eth0 netns "$1"
   ip link set "$1" master containers up
