@@ -96,14 +96,14 @@ public final class RingCommands {
     return Action.of(
             "join",
             "Stages the join of the node at --node, which has no ring, to the ring of a seed. With a token, the node first receives the ring key. A node that has left this ring sets its data aside first; then repeat the command.",
-            "join gramme1:h1:8098:Zk3",
+            "--node h4:8098 join h1:8098",
             List.of(
                 Argument.optional(
                     "TOKEN|SEED",
                     "From the command token, or - for the standard input. If the node needs none, the HTTP address of any member.")),
             RingCommands::join,
             Action::confirmation)
-        .withExample("--node h4:8098 join h1:8098")
+        .withExample("join --token-file token")
         .with(TOKEN_FILE);
   }
 

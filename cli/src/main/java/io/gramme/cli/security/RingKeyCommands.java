@@ -38,7 +38,7 @@ public final class RingKeyCommands {
         Action.of(
             "ca",
             "Prints the certificate of the ring's CA, which clients need as ca.pem.",
-            "ca > ca.pem",
+            "ca",
             List.of(),
             (session, parsed) -> session.get(CA),
             tree -> Documents.read(tree, TrustedAuthorities.class).pem().lines().toList()));
