@@ -96,7 +96,8 @@ final class FeedConsumer {
     long beginMicros = history.nowMicros();
     Fetched now = fetch(node, "", 0);
     if (!now.page().hasSucceeded()) return now.toString();
-    Response list = nodes.get(node, path() + "/keys?keys=true");
+    // As the manual says: "?keys=true" reads one replica, and can miss keys.
+    Response list = nodes.get(node, path() + "/index/$bucket/_?r=quorum");
     if (!list.isSuccess()) return "the list returns " + list;
     Map<String, Content> contents = new HashMap<>();
     for (JsonNode key : list.json().path("keys")) {
