@@ -27,7 +27,8 @@ public record Authorities(List<X509Certificate> certificates) {
 
   /** Creates a key store in memory. */
   static KeyStore emptyStore() throws GeneralSecurityException {
-    KeyStore store = KeyStore.getInstance("PKCS12");
+    // PKCS12 would encrypt and decrypt a key with 10,000 rounds of a hash, also in each command.
+    KeyStore store = KeyStore.getInstance("JKS");
     try {
       store.load(null, null);
       return store;

@@ -16,7 +16,7 @@ public record KeyWithChain(PrivateKey key, List<X509Certificate> chain) {
 
   /**
    * Creates a manager that keeps the key decrypted. A manager of type {@code PKIX} decrypts it in
-   * each handshake, with 10,000 rounds of a hash.
+   * each handshake.
    */
   public X509ExtendedKeyManager manager() throws GeneralSecurityException {
     KeyStore store = Authorities.emptyStore();
