@@ -59,7 +59,7 @@ class SecureStartTest {
     assertThat(SAMPLE.block("app$").lines().stream().map(SecureStartTest::typed).toList())
         .last()
         .asString()
-        .endsWith("milk");
+        .endsWith("[\"milk\"]");
     assertThat(HOSTS.typed(APP, "source shop/env && " + GRAMME + CART)).contains("milk");
     for (int host : MEMBERS) assertStrangerIsRefused(host, HOSTS.data(host));
   }

@@ -25,9 +25,7 @@ public record MemberLink(HttpPeerProbe http, MemberStatus member) implements Nod
   private static final Duration FOR_DISK = Duration.ofMinutes(5);
 
   private static final Response SILENT =
-      Response.silent(
-          "it does not respond, or does not accept a member as its operator, like version 0.6.0"
-              + " with enforced access");
+      Response.silent("it did not respond, or runs 0.6.0 with enforced access");
 
   @Override
   public String address() {

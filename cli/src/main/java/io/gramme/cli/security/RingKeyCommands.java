@@ -90,13 +90,14 @@ public final class RingKeyCommands {
         "run " + Program.NAME + " token there, and here: " + Program.NAME + " join TOKEN";
     if (token.members() == 0)
       return List.of(
-          "For a new ring, run this on each other host within 24 hours:",
+          "For a new ring, run this on each other host within 24 hours, with its own --conf:",
           start,
           running,
           "Then, here: " + Program.NAME + " create",
           "To join a ring on other hosts instead, " + fetch);
     if (!token.isNewKey() || token.members() == 1)
-      return List.of("Run this on the new host within 24 hours:", start, running);
+      return List.of(
+          "Run this on the new host within 24 hours, with its own --conf:", start, running);
     return List.of(
         "This member has a new ring key, because its directory had none.",
         "If other members run, " + fetch,
