@@ -426,12 +426,11 @@ class CoordinatorsTest {
   @Test
   void rejectsReadAtByteLimit() {
     coordinators.tell(new Coordinators.PeersChanged(peers(true)));
-    Get first = read(2, ANN, BOB);
-    first.replyTo().tell(new KeyRead(first.request(), ANN, large(MAX_BYTES), POLICY, true));
-    // The coordinator of the first read may count its value later than this one.
-    ReadOutcome outcome = readLarge();
-    while (outcome instanceof ReadOutcome.Found) outcome = readLarge();
-    assertOverloaded(((ReadOutcome.Refused) outcome).why());
+    // One value fits. The read that counts its own first keeps waiting for Bob.
+    Siblings large = large(MAX_BYTES * 2 / 3);
+    for (Get get : List.of(read(2, ANN, BOB), read(2, ANN, BOB)))
+      get.replyTo().tell(new KeyRead(get.request(), ANN, large, POLICY, true));
+    assertOverloaded(reader.expectMessageClass(ReadOutcome.Refused.class).why());
     Get small = read(1, ANN);
     small.replyTo().tell(new KeyRead(small.request(), ANN, MILK, POLICY, true));
     reader.expectMessageClass(ReadOutcome.Found.class);
@@ -444,12 +443,6 @@ class CoordinatorsTest {
           ManualTime.get(kit.system()).timePasses(TIMEOUT);
           return probe.expectMessageClass(expected, Duration.ofMillis(100));
         });
-  }
-
-  private ReadOutcome readLarge() {
-    Get get = read(1, ANN);
-    get.replyTo().tell(new KeyRead(get.request(), ANN, large(20_000), POLICY, true));
-    return reader.expectMessageClass(ReadOutcome.class);
   }
 
   private static Siblings large(long bytes) {
