@@ -1,6 +1,6 @@
 # A ring of three nodes on this machine: docker compose -p gramme -f packaging/compose.yaml up
 # Build the distribution first: mvn -Dmaven.test.skip=true -pl server -am package
-# Clients need TLS and a user, unless GRAMME_OPEN=true is set. docs/operate/install.md describes both, and the upgrade.
+# Clients need TLS and a user, unless GRAMME_OPEN=true is set. docs/operate/install.md describes both.
 x-image: &image
   build:
     context: ..

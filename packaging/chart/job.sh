@@ -16,7 +16,7 @@ serves_strangers() { serves || { [ -e "$JOB_LOGIN/ca.pem" ] && serves "GRAMME_CA
 
 if $JOB_IS_HOOK && ! $JOB_IS_OPEN && serves_strangers; then
   echo 'This ring serves clients without a user, so its pods would not start again. To keep it open, add "open: true" to your' \
-    'values. To close it afterwards, see docs/operate/kubernetes.md#upgrade-from-060. No pod has changed.' >&2
+    'values. To close it afterwards, see docs/operate/kubernetes.md#close-an-open-ring. No pod has changed.' >&2
   exit 1
 fi
 
