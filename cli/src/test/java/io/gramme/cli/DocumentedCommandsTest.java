@@ -56,7 +56,7 @@ class DocumentedCommandsTest {
     for (String command : commands) {
       if (LAUNCHER_COMMAND.matcher(command).matches()) continue;
       String[] arguments =
-          command.replaceAll("'[^']*'", "text").replaceAll("[)>;].*", "").split(" +");
+          command.replaceAll("'[^']*'", "text").replaceAll("[)>;|].*", "").split(" +");
       // The text can name a command without its arguments.
       if (arguments.length == 1) assertThat(line.getSubcommands()).containsKey(arguments[0]);
       else assertThatCode(() -> line.parseArgs(arguments)).as(command).doesNotThrowAnyException();
