@@ -155,13 +155,15 @@ public final class NodeServices {
     scheduler.scheduleWithFixedDelay(SAMPLES, SAMPLES, duty::check, blocking);
     File disk = node.settings().dataDirectory().toFile();
     scheduler.scheduleWithFixedDelay(
-        Duration.ZERO, SAMPLES, () -> report.readFreeSpace(disk.getUsableSpace()), blocking);
+        Duration.ZERO, SAMPLES, () -> report.disk().readFreeSpace(disk.getUsableSpace()), blocking);
     scheduler.scheduleWithFixedDelay(
         Duration.ZERO, SAMPLES, () -> node.view().time().check().ifPresent(LOG::warn), executor);
   }
 
   private void readDisk(NodeReport report) {
-    metrics.onDisk().thenAccept(samples -> report.readDisk(sum(samples, Metric.STORAGE_BYTES)));
+    metrics
+        .onDisk()
+        .thenAccept(samples -> report.disk().readFiles(sum(samples, Metric.STORAGE_BYTES)));
   }
 
   private static long sum(List<MetricSample> samples, Metric metric) {

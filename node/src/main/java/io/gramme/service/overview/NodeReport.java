@@ -8,14 +8,11 @@ import io.gramme.core.model.BuildVersion;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
-import io.gramme.core.ring.Ring;
-import io.gramme.documents.BackupState;
 import io.gramme.documents.overview.DiskSpace;
 import io.gramme.documents.overview.FailingKey;
 import io.gramme.documents.overview.IncomingMoves;
 import io.gramme.documents.overview.IndexBuild;
 import io.gramme.documents.overview.Installation;
-import io.gramme.documents.overview.LastBackup;
 import io.gramme.documents.overview.MemberFigures;
 import io.gramme.documents.overview.MemberReport;
 import io.gramme.documents.overview.MissingVotes;
@@ -38,8 +35,6 @@ import io.gramme.service.backup.Backups;
 import io.gramme.service.status.Admin;
 import io.gramme.service.status.RingReport;
 import io.gramme.storage.DataDirectory;
-import io.gramme.storage.files.StorageFailedException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,8 +47,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * The report of this node about itself. {@link #sample} and {@link #readDisk} update the parts that
- * no other component holds in memory. Thread-safe.
+ * The report of this node about itself. {@link #sample} and {@link #disk} update the parts that no
+ * other component holds in memory. Thread-safe.
  */
 public final class NodeReport {
 
@@ -74,15 +69,11 @@ public final class NodeReport {
   private final Sources sources;
   private final long startedNanos = System.nanoTime();
   private final long startedMillis;
+  private final DiskReport disk;
   private final ProcessUse process = new ProcessUse();
   private volatile ConditionTimes conditions = ConditionTimes.NONE;
-  private volatile Disk disk = Disk.UNKNOWN;
-  private volatile Optional<DiskSpace> space = Optional.empty();
   private volatile Optional<MemberReport> last = Optional.empty();
   private volatile long damageMillis;
-  private volatile long lostDataMillis;
-  private volatile long refilledMillis;
-  private volatile long keptOutdatedMillis;
   private long damageCount;
 
   /**
@@ -105,27 +96,17 @@ public final class NodeReport {
   /** The directory ends its repair a moment before the view shows its partitions as verified. */
   private volatile boolean isFirstComparison;
 
-  /**
-   * The data from disk.
-   *
-   * @param lastBackupMillis see {@link LastBackup#lastMillis}
-   * @param backupError the reason why the backup folder cannot be read; empty if it can
-   */
-  private record Disk(
-      long usedBytes,
-      Map<Integer, Long> partitionBytes,
-      Optional<Long> lastBackupMillis,
-      Optional<String> backupError) {
-
-    static final Disk UNKNOWN = new Disk(0, Map.of(), Optional.empty(), Optional.empty());
-  }
-
   public NodeReport(Sources sources) {
     this.sources = sources;
     this.startedMillis = sources.view().nowMillis();
+    this.disk = new DiskReport(sources.view(), sources.directory(), sources.backups());
     isFirstComparison = sources.directory().isEmptied();
     if (sources.directory().damageSetAside() || sources.hints().damageSetAside())
       damageMillis = startedMillis;
+  }
+
+  public DiskReport disk() {
+    return disk;
   }
 
   /** Updates the times at which conditions began. Call it about once a second. */
@@ -155,68 +136,6 @@ public final class NodeReport {
     last = Optional.empty();
   }
 
-  /**
-   * Reads the sizes of moving partitions and the list of backups. Blocks while it reads the disk.
-   *
-   * @param usedBytes the size of the data directory
-   */
-  public void readDisk(long usedBytes) {
-    Map<Integer, Long> partitionBytes =
-        sources
-            .view()
-            .ring()
-            .filter(ring -> !ring.isSettled())
-            .map(this::partitionBytes)
-            .orElse(Map.of());
-    try {
-      disk = new Disk(usedBytes, partitionBytes, lastBackupMillis(), Optional.empty());
-    } catch (StorageFailedException unreadable) {
-      disk =
-          new Disk(
-              usedBytes, partitionBytes, Optional.empty(), Optional.of(unreadable.getMessage()));
-    }
-  }
-
-  /**
-   * Updates the free space of the disk, and the time of its last loss. Unlike the sizes of files,
-   * it needs no time, so that a full disk appears soon. It can wait for the engine.
-   */
-  public void readFreeSpace(long bytes) {
-    lostDataMillis = sources.directory().lostDataMillis();
-    long repairMillis = sources.directory().refilledMillis();
-    refilledMillis = lostDataMillis != 0 && repairMillis >= lostDataMillis ? repairMillis : 0;
-    keptOutdatedMillis = sources.directory().keptData().outdatedMillis();
-    space = Optional.of(new DiskSpace(bytes, sources.directory().minFreeBytes()));
-  }
-
-  private Map<Integer, Long> partitionBytes(Ring ring) {
-    Map<Integer, Long> bytes = new HashMap<>();
-    for (int partition = 0; partition < ring.partitions(); partition++)
-      if (!ring.receivers(partition).isEmpty())
-        bytes.put(partition, sources.directory().store(partition).bytes());
-    return bytes;
-  }
-
-  /**
-   * The time of the newest backup. Without one, the age counts from the time since which the node
-   * should have one, or else from its start.
-   */
-  private Optional<Long> lastBackupMillis() {
-    boolean hasFolder = !sources.backups().withFolder().folder().isEmpty();
-    return newestBackupMillis()
-        .or(() -> sources.view().reports().backupDuty().map(Instant::toEpochMilli))
-        .or(() -> Optional.of(startedMillis).filter(any -> hasFolder));
-  }
-
-  private Optional<Long> newestBackupMillis() {
-    return sources
-        .view()
-        .reports()
-        .newestBackup()
-        .filter(it -> !it.equals(Instant.MIN))
-        .map(Instant::toEpochMilli);
-  }
-
   /** The time since which this node does not reach a peer; 0 if it does. */
   long unreachableSinceMillis(NodeId peer) {
     return conditions.since(UNREACHABLE + peer);
@@ -231,7 +150,6 @@ public final class NodeReport {
 
   private MemberReport newReport() {
     NodeView view = sources.view();
-    Disk now = disk;
     long nanos = System.nanoTime();
     return new MemberReport(
         sources.admin().readiness().isReady(),
@@ -248,20 +166,20 @@ public final class NodeReport {
             .toList(),
         sources.stats().failingKeys().repeated().stream().map(NodeReport::failingKey).toList(),
         unusedSettings(),
-        figures(now, nanos),
-        space,
+        figures(nanos),
+        disk.space(),
         hints(view.hints()),
         transfers(view.reports().transfers()),
-        now.partitionBytes(),
-        backup(now),
+        disk.movingBytes(),
+        disk.backup(),
         sources.backups().currentImport(),
         unverified(),
         view.reports().withoutVote().map(this::missingVotes),
         BucketQuorums.raisedBuckets(view.antiEntropy().raised()),
         damageMillis,
-        lostDataMillis,
-        refilledMillis,
-        keptOutdatedMillis,
+        disk.lostDataMillis(),
+        disk.refilledMillis(),
+        disk.keptOutdatedMillis(),
         conditions.since(DAMAGED_TABLE),
         view.tls().flatMap(NodeTls::fault).orElse(""),
         view.isOpen(),
@@ -350,7 +268,7 @@ public final class NodeReport {
     return directory.writes().fault().map(it -> new WriteFault(name(it.kind()), it.error(), since));
   }
 
-  private MemberFigures figures(Disk now, long nanos) {
+  private MemberFigures figures(long nanos) {
     long uptime = TimeUnit.NANOSECONDS.toSeconds(nanos - startedNanos);
     double period = Math.max(1, Math.min(MINUTE_SECONDS, uptime));
     Latency.Summary reads = sources.stats().reads().lastMinute(nanos);
@@ -359,8 +277,8 @@ public final class NodeReport {
     Runtime runtime = Runtime.getRuntime();
     return new MemberFigures(
         Optional.of(uptime),
-        Optional.of(now.usedBytes()),
-        Optional.of(space.map(DiskSpace::freeBytes).orElse(0L)),
+        Optional.of(disk.usedBytes()),
+        Optional.of(disk.space().map(DiskSpace::freeBytes).orElse(0L)),
         Optional.of(RingReport.rounded(reads.count() / period)),
         Optional.of(RingReport.rounded(writes.count() / period)),
         Optional.of(reads.p99()),
@@ -373,7 +291,7 @@ public final class NodeReport {
         process.cpuPercent(),
         Optional.of(BuildVersion.OURS.commit()),
         Optional.of(sources.view().reports().newestBackup().isPresent()),
-        newestBackupMillis(),
+        disk.newestBackupMillis(),
         Optional.of(protobuf.number()),
         Optional.of(protobuf.connections().getAsInt()),
         sources.view().reports().redisPort(),
@@ -429,22 +347,6 @@ public final class NodeReport {
         each.bytesPerSecond(),
         each.lastError(),
         conditions.since(FAILING + each.partition()));
-  }
-
-  private LastBackup backup(Disk now) {
-    BackupState current = sources.backups().current();
-    LastBackup backup =
-        new LastBackup(
-                name(current.state()),
-                current.error(),
-                current.progress().bytes(),
-                current.progress().bytesTotal(),
-                Optional.empty(),
-                newestBackupMillis().or(now::lastBackupMillis),
-                sources.view().reports().backupDuty().isPresent(),
-                sources.view().reports().backupSchedule())
-            .estimated(sources.view().nowMillis() - current.beginMillis().orElse(0L));
-    return now.backupError().map(backup::failed).orElse(backup);
   }
 
   private static String name(Enum<?> constant) {
