@@ -1,6 +1,7 @@
 package io.gramme.service;
 
 import io.gramme.core.model.JournalError;
+import io.gramme.documents.Confirmation;
 import java.util.List;
 
 /** The result of an operator's command. */
@@ -35,6 +36,11 @@ public sealed interface AdminResult {
 
   /** The journal of the node did not store the change. */
   record NotStored(JournalError why) implements AdminResult {}
+
+  /** A success whose response is a message for the operator. */
+  static AdminResult done(String message) {
+    return new Done(new Confirmation(message));
+  }
 
   /** A rejection with one reason. */
   static AdminResult refused(String reason) {

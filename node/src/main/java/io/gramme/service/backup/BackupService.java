@@ -7,7 +7,6 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingIdentity;
 import io.gramme.documents.BackupState;
-import io.gramme.documents.Confirmation;
 import io.gramme.documents.CoverageReport;
 import io.gramme.documents.PrunedBackups;
 import io.gramme.documents.overview.CurrentImport;
@@ -208,7 +207,7 @@ public final class BackupService implements Backups {
       return AdminResult.refused("another backup of this node is in progress");
     last = BackupState.running(view.nowMillis(), BackupState.Progress.NONE);
     thread.start();
-    return new AdminResult.Done(new Confirmation("The backup has begun."));
+    return AdminResult.done("The backup has begun.");
   }
 
   @Override

@@ -322,7 +322,7 @@ public final class RingAdminService implements RingAdmin {
         .thenApply(
             isDone ->
                 isDone
-                    ? done(message)
+                    ? AdminResult.done(message)
                     : new AdminResult.NoAnswer("the transfer service of this node"));
   }
 
@@ -380,9 +380,5 @@ public final class RingAdminService implements RingAdmin {
 
   private static CompletionStage<AdminResult> done(AdminResult result) {
     return CompletableFuture.completedStage(result);
-  }
-
-  private static AdminResult done(String message) {
-    return new AdminResult.Done(new Confirmation(message));
   }
 }

@@ -1,12 +1,13 @@
 package io.gramme.service.security;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import io.gramme.cluster.access.NodeLevel;
 import io.gramme.cluster.tls.NodeTls;
 import io.gramme.cluster.tls.RingKeys;
 import io.gramme.cluster.tls.RingSigner;
 import io.gramme.cluster.tls.TlsReport;
 import io.gramme.core.model.NodeId;
-import io.gramme.documents.Confirmation;
 import io.gramme.documents.MemberStatus;
 import io.gramme.documents.TlsStatus;
 import io.gramme.documents.overview.Installation;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -31,10 +31,8 @@ import java.util.stream.Stream;
  */
 record Rotation(Admin admin, NodeTls tls, KeyClient client, RingSigner signer, Executor blocking) {
 
-  private static final Duration PAUSE = Duration.ofMillis(250);
-
-  /** For one request: 30 s. The command line repeats it. */
-  private static final int MAX_CHECKS = 120;
+  /** For one request. The command line repeats it. */
+  private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
   private static final String LATER = " has later ring keys: repeat the command there";
   private static final String SUPPLIED =
@@ -50,7 +48,7 @@ record Rotation(Admin admin, NodeTls tls, KeyClient client, RingSigner signer, E
     String done =
         "The members trust a new ring key beside the old one. Give all clients the output of: %s ca\nThen: %s secure rotate --finish"
             .formatted(Installation.PROGRAM, Installation.PROGRAM);
-    return then(spread(next, members), () -> done(done));
+    return then(spread(next, members), () -> completedStage(AdminResult.done(done)));
   }
 
   CompletionStage<AdminResult> finish() {
@@ -62,7 +60,8 @@ record Rotation(Admin admin, NodeTls tls, KeyClient client, RingSigner signer, E
         own.stage() == RingKeys.Stage.ONE
             ? "No rotation is under way. The only ring key is " + own.signing() + "."
             : "The old ring key is dropped, with its tokens.";
-    return then(advance(own, members), () -> done(withAbsent(done, members)));
+    return then(
+        advance(own, members), () -> completedStage(AdminResult.done(withAbsent(done, members))));
   }
 
   /** The first step is sent again, because a member can have missed it. */
@@ -72,7 +71,7 @@ record Rotation(Admin admin, NodeTls tls, KeyClient client, RingSigner signer, E
       case ADDED -> then(spread, () -> advance(keys.next(), members));
       case SWITCHED ->
           then(
-              then(spread, () -> awaitConnections(keys, members, MAX_CHECKS)),
+              then(spread, () -> awaitConnections(keys, members)),
               () -> advance(keys.next(), members));
       case ONE -> spread;
     };
@@ -110,7 +109,7 @@ record Rotation(Admin admin, NodeTls tls, KeyClient client, RingSigner signer, E
         () ->
             peers(members)
                 .map(peer -> client.send(peer.http(), keys.document()))
-                .reduce(done(""), (all, one) -> then(all, () -> one)));
+                .reduce(completedStage(AdminResult.done("")), (all, one) -> then(all, () -> one)));
   }
 
   CompletionStage<AdminResult> adopt(RingKeys keys) {
@@ -120,7 +119,7 @@ record Rotation(Admin admin, NodeTls tls, KeyClient client, RingSigner signer, E
         () -> {
           try {
             return signer.adopt(keys)
-                ? new AdminResult.Done(new Confirmation(self + " has the keys"))
+                ? AdminResult.done(self + " has the keys")
                 : AdminResult.refused(self + LATER);
           } catch (IOException e) {
             return AdminResult.refused(self + " cannot store the ring keys: " + e);
@@ -130,20 +129,20 @@ record Rotation(Admin admin, NodeTls tls, KeyClient client, RingSigner signer, E
   }
 
   /** Connections with the old certificates would all end at once when the old key is dropped. */
-  private CompletionStage<AdminResult> awaitConnections(
-      RingKeys keys, List<MemberStatus> members, int checksLeft) {
+  private CompletionStage<AdminResult> awaitConnections(RingKeys keys, List<MemberStatus> members) {
+    return Polling.untilDone(
+        () ->
+            areRenewed(keys, members)
+                ? AdminResult.done("")
+                : new AdminResult.NoAnswer("a member that renews its connections"),
+        MAX_WAIT,
+        blocking);
+  }
+
+  private boolean areRenewed(RingKeys keys, List<MemberStatus> members) {
     long peers = peers(members).count();
-    boolean areRenewed =
-        Stream.concat(Stream.of(Optional.of(tls.report())), peers(members).map(this::report))
-            .allMatch(report -> report.filter(it -> isRenewed(it, keys, peers)).isPresent());
-    if (areRenewed) return done("");
-    if (checksLeft == 0)
-      return CompletableFuture.completedStage(
-          new AdminResult.NoAnswer("a member that renews its connections"));
-    Executor later =
-        CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS, blocking);
-    return CompletableFuture.completedFuture(checksLeft - 1)
-        .thenComposeAsync(left -> awaitConnections(keys, members, left), later);
+    return Stream.concat(Stream.of(Optional.of(tls.report())), peers(members).map(this::report))
+        .allMatch(report -> report.filter(it -> isRenewed(it, keys, peers)).isPresent());
   }
 
   private static boolean isRenewed(TlsReport report, RingKeys keys, long peers) {
@@ -168,11 +167,7 @@ record Rotation(Admin admin, NodeTls tls, KeyClient client, RingSigner signer, E
     return first.thenCompose(result -> result instanceof AdminResult.Done ? second.get() : first);
   }
 
-  private static CompletionStage<AdminResult> done(String message) {
-    return CompletableFuture.completedStage(new AdminResult.Done(new Confirmation(message)));
-  }
-
   private static CompletionStage<AdminResult> refused(String reason) {
-    return CompletableFuture.completedStage(AdminResult.refused(reason));
+    return completedStage(AdminResult.refused(reason));
   }
 }

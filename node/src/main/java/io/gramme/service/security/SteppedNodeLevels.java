@@ -6,7 +6,6 @@ import io.gramme.cluster.tls.RingLevel;
 import io.gramme.cluster.tls.TlsReport;
 import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
-import io.gramme.documents.Confirmation;
 import io.gramme.service.AdminResult;
 import io.gramme.service.NodeView;
 import java.time.Duration;
@@ -18,7 +17,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -30,8 +28,7 @@ import java.util.stream.Stream;
  */
 public final class SteppedNodeLevels implements NodeLevels {
 
-  private static final Duration PAUSE = Duration.ofMillis(250);
-  private static final int MAX_CHECKS = 60;
+  private static final Duration MAX_WAIT = Duration.ofSeconds(15);
   private static final String NOT_OPEN = " lacks gramme.open = true, which lower levels need";
 
   private final NodeId self;
@@ -72,7 +69,7 @@ public final class SteppedNodeLevels implements NodeLevels {
       return CompletableFuture.completedStage(new AdminResult.Refused(reasons));
     RingLevel changed = tls.level().chosen(next);
     tls.adopt(changed);
-    return awaitMembers(changed, MAX_CHECKS);
+    return Polling.untilDone(() -> adoption(changed), MAX_WAIT, executor);
   }
 
   /** Members that do this at the same time arrive at the same version. */
@@ -157,21 +154,15 @@ public final class SteppedNodeLevels implements NodeLevels {
     return others;
   }
 
-  /** Completes when all reachable members apply a level. */
-  private CompletionStage<AdminResult> awaitMembers(RingLevel changed, int checksLeft) {
+  /** A success if all reachable members apply a level. */
+  private AdminResult adoption(RingLevel changed) {
     List<String> missing = new ArrayList<>();
     for (NodeId member : others())
       if (view.peers().isReachable(member) && !hasAdopted(member, changed))
         missing.add(member.value());
-    if (missing.isEmpty())
-      return CompletableFuture.completedStage(
-          new AdminResult.Done(new Confirmation("all members apply the level")));
-    if (checksLeft == 0)
-      return CompletableFuture.completedStage(new AdminResult.NoAnswer(String.join(", ", missing)));
-    Executor later =
-        CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS, executor);
-    return CompletableFuture.completedFuture(checksLeft - 1)
-        .thenComposeAsync(left -> awaitMembers(changed, left), later);
+    return missing.isEmpty()
+        ? AdminResult.done("all members apply the level")
+        : new AdminResult.NoAnswer(String.join(", ", missing));
   }
 
   private boolean hasAdopted(NodeId member, RingLevel changed) {

@@ -1,5 +1,7 @@
 package io.gramme.service.security;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import io.gramme.cluster.ringstate.MembershipStatus;
 import io.gramme.cluster.tls.JoinToken;
 import io.gramme.cluster.tls.NodeTls;
@@ -9,7 +11,6 @@ import io.gramme.core.model.Endpoint;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.RingIdentity;
-import io.gramme.documents.Confirmation;
 import io.gramme.documents.Enrolled;
 import io.gramme.documents.EnrolledNodes;
 import io.gramme.documents.EnrolmentRequest;
@@ -26,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -133,10 +133,9 @@ final class TokenExchange {
   }
 
   CompletionStage<AdminResult> join(JoinToken token) {
-    if (!view.isStateRead()) return CompletableFuture.completedStage(STARTING);
+    if (!view.isStateRead()) return completedStage(STARTING);
     Optional<String> objection = objectionToOtherKey(token);
-    if (objection.isPresent())
-      return CompletableFuture.completedStage(AdminResult.refused(objection.get()));
+    if (objection.isPresent()) return completedStage(AdminResult.refused(objection.get()));
     NodeSelf self = admin.self();
     var request =
         new EnrolmentRequest(
@@ -147,7 +146,7 @@ final class TokenExchange {
             result ->
                 result instanceof AdminResult.Done done
                     ? onEnrolled(token.address(), (Enrolled) done.document())
-                    : CompletableFuture.completedStage(result),
+                    : completedStage(result),
             blocking);
   }
 
@@ -172,20 +171,21 @@ final class TokenExchange {
       if (!keys.signing().equals(signer.keys().signing())) enrolled.clear();
       if (!signer.isSupplied()) signer.replace(keys);
     } catch (IOException e) {
-      return CompletableFuture.completedStage(
-          AdminResult.refused("this node cannot store the ring key: " + e));
+      return completedStage(AdminResult.refused("this node cannot store the ring key: " + e));
     }
     String id = admin.self().id();
     if (!response.hasRing())
-      return done(id + " is enrolled. Next, on the host of " + seed + ": " + command("create"));
+      return completedStage(
+          AdminResult.done(
+              id + " is enrolled. Next, on the host of " + seed + ": " + command("create")));
     // A member needs the seed only if its peers have moved, and refuses otherwise. They can also
     // give an empty node its ring first.
     return ring.join(seed)
         .thenCompose(
             result ->
                 isMember() && !(result instanceof AdminResult.Done)
-                    ? done(id + " has the key of its ring.")
-                    : CompletableFuture.completedStage(result));
+                    ? completedStage(AdminResult.done(id + " has the key of its ring."))
+                    : completedStage(result));
   }
 
   private boolean isMember() {
@@ -199,9 +199,5 @@ final class TokenExchange {
 
   private static String command(String words) {
     return Installation.PROGRAM + " " + words;
-  }
-
-  private static CompletionStage<AdminResult> done(String message) {
-    return CompletableFuture.completedStage(new AdminResult.Done(new Confirmation(message)));
   }
 }
