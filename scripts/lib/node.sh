@@ -13,7 +13,7 @@
 #   options   options of scripts/gramme start, which the next start repeats
 #   out.log   output of the JVM;  gramme.log  log of the node
 
-MAIN_CLASS=io.gramme.http.app.Main
+MAIN_CLASS=io.gramme.process.NodeProgram
 ADMIN_CLASS=io.gramme.cli.Gramme
 
 say() { printf '%s\n' "$*"; }

@@ -186,7 +186,7 @@ final class LauncherTest {
                     + " -Djava.util.concurrent.ForkJoinPool.common.parallelism=4"
                     + " -Dconfig.file=conf/application.conf"
                     + " -Dlogback.configurationFile=conf/logback.xml"
-                    + " -cp 'lib/*' io.gramme.http.app.Main")
+                    + " -cp 'lib/*' io.gramme.process.NodeProgram")
             .directory(INSTALLED.toFile())
             .redirectErrorStream(true)
             .start();

@@ -1,6 +1,6 @@
 package io.gramme.multijvm;
 
-import io.gramme.http.app.Main;
+import io.gramme.process.NodeProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
@@ -24,7 +24,8 @@ record NodeClasses(List<String> options, String mainClass) {
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
   private static final Pattern MAIN_CLASS = Pattern.compile("(?m)^MAIN_CLASS=(\\S+)$");
 
-  private static final NodeClasses THIS_BUILD = new NodeClasses(found(), Main.class.getName());
+  private static final NodeClasses THIS_BUILD =
+      new NodeClasses(found(), NodeProgram.class.getName());
 
   NodeClasses {
     options = List.copyOf(options);
@@ -66,7 +67,8 @@ record NodeClasses(List<String> options, String mainClass) {
 
   private static List<String> found() {
     try {
-      Path origin = Path.of(Main.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+      Path origin =
+          Path.of(NodeProgram.class.getProtectionDomain().getCodeSource().getLocation().toURI());
       boolean isPackaged = origin.toString().endsWith(".jar") && origin.startsWith(built(ROOT));
       Optional<Path> distribution = isPackaged ? distribution(ROOT) : Optional.empty();
       if (distribution.isEmpty()) return List.of("-cp", System.getProperty("java.class.path"));

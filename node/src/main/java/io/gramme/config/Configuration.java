@@ -28,20 +28,17 @@ public final class Configuration {
 
   /**
    * The configuration: options of the command line, then the file of {@code config.file}, then the
-   * defaults of this project and of its libraries. Deprecated names apply under their current
-   * names.
+   * defaults of this project and of its libraries.
    *
    * @throws SettingRefusedException if a file cannot be read; it names the file and the line
    */
   public static Config load() {
     try {
-      Config config =
-          ConfigFactory.defaultOverrides()
-              .withFallback(application(warning -> {}))
-              .withFallback(NODE)
-              .withFallback(ConfigFactory.defaultReference())
-              .resolve();
-      return new DeprecatedSettings(config).copied();
+      return ConfigFactory.defaultOverrides()
+          .withFallback(application(warning -> {}))
+          .withFallback(NODE)
+          .withFallback(ConfigFactory.defaultReference())
+          .resolve();
     } catch (ConfigException e) {
       throw new SettingRefusedException(
           e.getMessage().replaceAll(EXCEPTION, "").replaceAll("\\s+", " ").trim());
@@ -63,7 +60,7 @@ public final class Configuration {
    */
   public static Config loadChecked() {
     Config config = load();
-    SettingNames.of(DEFAULTS).check(new DeprecatedSettings(config).removed());
+    SettingNames.of(DEFAULTS).check(config);
     new PlatformConfig(config, DEFAULTS).check();
     PathSettings.of(config).check();
     return config;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -68,6 +69,24 @@ class ConfigurationTest {
     Path ring = Files.writeString(folder.resolve("ring.conf"), "# Ring\r\rgramme.sedes = []\r");
     assertThatThrownBy(() -> loaded("include file(\"" + ring + "\")", UTF_8))
         .hasMessageContaining("gramme.sedes (" + ring + ", line 3)");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"gramme.requests.patience", "gramme.dev.detours.h1"})
+  void rejectsRemovedNameInFileAndInOption(String name) {
+    assertThatThrownBy(() -> loaded("\n" + name + " = 7", UTF_8))
+        .isInstanceOf(SettingRefusedException.class)
+        .hasMessageStartingWith(name + " (" + file() + ", line 2) is not a setting");
+    System.setProperty(name, "7");
+    ConfigFactory.invalidateCaches();
+    try {
+      assertThatThrownBy(() -> loaded("", UTF_8))
+          .isInstanceOf(SettingRefusedException.class)
+          .hasMessageStartingWith(name + " (option -D) is not a setting");
+    } finally {
+      System.clearProperty(name);
+      ConfigFactory.invalidateCaches();
+    }
   }
 
   @Test

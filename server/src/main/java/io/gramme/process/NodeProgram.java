@@ -6,7 +6,6 @@ import io.gramme.cluster.tls.Certificates;
 import io.gramme.config.BackupSettings;
 import io.gramme.config.ConfigReader;
 import io.gramme.config.Configuration;
-import io.gramme.config.DeprecatedSettings;
 import io.gramme.config.HeapFraction;
 import io.gramme.config.ListeningAddress;
 import io.gramme.config.MemoryPlan;
@@ -74,7 +73,7 @@ public final class NodeProgram {
 
   private NodeProgram() {}
 
-  public static void runAndExit() {
+  public static void main(String[] arguments) {
     // A blocked reader of the log must not block requests.
     NonBlockingOutput out = output("standard output", FileDescriptor.out);
     NonBlockingOutput err = output("standard error", FileDescriptor.err);
@@ -88,7 +87,6 @@ public final class NodeProgram {
       Config config = Configuration.loadChecked();
       LogSettings.apply(config);
       LOG.info("Gramme {} on Java {}", BuildVersion.OURS, Runtime.version());
-      for (String warning : new DeprecatedSettings(config).warnings()) LOG.warn("{}", warning);
       boolean isStopped = run(config) == Node.StopReason.STOPPED;
       if (isStopped) LOG.info("This node has stopped.");
       exitCode = isStopped && !RunDirectory.ofThisProcess().hasError() ? 0 : 1;

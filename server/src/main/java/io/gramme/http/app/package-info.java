@@ -1,6 +1,6 @@
 /**
- * The classes of {@code io.gramme.process} whose released names stand in the files of operators:
- * {@link io.gramme.http.app.Main}, and those of {@code logback.xml}.
+ * The log classes of {@code io.gramme.process}. Operators keep the {@code logback.xml} that names
+ * them.
  *
  * <p>Rule: no class joins or leaves this package.
  */
