@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -14,23 +12,17 @@ import java.util.stream.Collectors;
 /**
  * The tables of metrics in the operator's manual.
  *
- * @param metrics the page of current metrics
- * @param deprecatedNames the page of deprecated names
+ * @param metrics the page of metrics
  */
-record Manual(String metrics, String deprecatedNames) {
+record Manual(String metrics) {
 
   private static final String REASONS = "## Discarded data\n";
-
-  private static final Pattern DEPRECATED_ROW =
-      Pattern.compile("(?m)^\\| `(gramme_[a-z_]+)` \\| `(gramme_[a-z_]+)` \\|$");
 
   private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\|[^|]*");
 
   static Manual read() {
     try {
-      return new Manual(
-          Files.readString(Path.of("../docs/operate/monitor.md")),
-          Files.readString(Path.of("../docs/operate/upgrade.md")));
+      return new Manual(Files.readString(Path.of("../docs/operate/monitor.md")));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -44,16 +36,6 @@ record Manual(String metrics, String deprecatedNames) {
   /** The values of the label {@code reason}. */
   SortedSet<String> reasons() {
     return firstColumn(metrics.substring(metrics.indexOf(REASONS)), "`([a-z_]+)`");
-  }
-
-  /** The current name of each deprecated metric. */
-  SortedMap<String, String> deprecated() {
-    SortedMap<String, String> names = new TreeMap<>();
-    DEPRECATED_ROW
-        .matcher(deprecatedNames)
-        .results()
-        .forEach(row -> names.put(row.group(1), row.group(2)));
-    return names;
   }
 
   private static SortedSet<String> firstColumn(String text, String name) {

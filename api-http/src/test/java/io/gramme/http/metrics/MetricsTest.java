@@ -11,7 +11,6 @@ import io.gramme.service.metrics.MetricSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -58,9 +57,7 @@ class MetricsTest {
     source.disk.complete(List.of(MetricSample.of(Metric.STORAGE_FREE_BYTES, 7)));
     Metrics metrics = new Metrics(source);
     metrics.requests().begin(Operation.GET, "default").end(RequestOutcome.DONE);
-    SortedSet<String> manual = Manual.read().families();
-    manual.addAll(Manual.read().deprecated().keySet());
-    assertThat(exposition(metrics).families().keySet()).isEqualTo(manual);
+    assertThat(exposition(metrics).families().keySet()).isEqualTo(Manual.read().families());
   }
 
   @Test
@@ -76,33 +73,12 @@ class MetricsTest {
     source.disk.complete(List.of());
     Exposition shown = exposition(new Metrics(source));
     assertThat(shown.value("gramme_read_repairs_total")).isEqualTo(value(Metric.READ_REPAIRS));
-    assertThat(shown.value("gramme_hint_bytes{home=\"some\",target=\"some\"}"))
+    assertThat(shown.value("gramme_hint_bytes{target=\"some\"}"))
         .isEqualTo(value(Metric.HINT_BYTES));
     assertThat(shown.value("gramme_data_discarded_total{reason=\"some\"}"))
         .isEqualTo(value(Metric.DATA_DISCARDED));
     assertThat(shown.families().get("gramme_hint_bytes").help())
         .isEqualTo(Metric.HINT_BYTES.help());
-  }
-
-  @Test
-  void returnsTheSameValuesUnderADeprecatedName() {
-    source.disk.complete(List.of());
-    Exposition shown = exposition(new Metrics(source));
-    SortedMap<String, String> deprecated = Manual.read().deprecated();
-    assertThat(deprecated).hasSizeGreaterThan(10);
-    deprecated.forEach(
-        (old, current) ->
-            assertThat(shown.families().get(old).samples().values())
-                .as(old)
-                .containsAll(shown.families().get(current).samples().values()));
-    assertThat(shown.families().get("gramme_lost_from_sight_total").help())
-        .isEqualTo("Deprecated: use gramme_data_discarded_total.");
-    assertThat(shown.value("gramme_requests_underway{operation=\"some\"}"))
-        .isEqualTo(value(Metric.REQUESTS_IN_FLIGHT));
-    assertThat(shown.value("gramme_lost_from_sight_total{way=\"some\"}"))
-        .isEqualTo(value(Metric.DATA_DISCARDED));
-    assertThat(shown.value("gramme_lost_from_sight_total{way=\"uninformed_not_found\"}"))
-        .isEqualTo(value(Metric.UNVERIFIED_NOT_FOUND));
   }
 
   @Test
@@ -132,7 +108,7 @@ class MetricsTest {
     List<MetricSample> samples = new ArrayList<>(List.of(new MetricSample(Metric.HINTS, "bob", 3)));
     Metrics metrics = new Metrics(MetricSource.NONE);
     metrics.add(() -> samples);
-    assertThat(exposition(metrics).value("gramme_hints{home=\"bob\",target=\"bob\"}")).isEqualTo(3);
+    assertThat(exposition(metrics).value("gramme_hints{target=\"bob\"}")).isEqualTo(3);
     samples.clear();
     assertThat(exposition(metrics).families()).doesNotContainKey("gramme_hints");
   }

@@ -1,8 +1,6 @@
 package io.gramme.api.metrics;
 
 import io.gramme.core.model.BuildVersion;
-import io.gramme.platform.stats.DeprecatedMetrics;
-import io.gramme.platform.stats.DeprecatedMetrics.Series;
 import io.gramme.platform.stats.Metric;
 import io.gramme.service.metrics.MetricSample;
 import io.prometheus.metrics.model.registry.MultiCollector;
@@ -15,10 +13,10 @@ import io.prometheus.metrics.model.snapshots.InfoSnapshot.InfoDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Converts the latest samples of a node for the Prometheus library. Thread-safe. */
 final class MetricFamilies implements MultiCollector {
@@ -30,10 +28,10 @@ final class MetricFamilies implements MultiCollector {
    *
    * @param values by their labels
    */
-  private record Family(String name, Metric.Kind kind, String help, Map<Labels, Double> values) {
+  private record Family(Metric metric, Map<Labels, Double> values) {
 
     MetricSnapshot snapshot() {
-      return switch (kind) {
+      return switch (metric.kind()) {
         case GAUGE -> gauge();
         case INFO -> info();
         case COUNTED, DISCARD, TOTAL -> counter();
@@ -41,7 +39,8 @@ final class MetricFamilies implements MultiCollector {
     }
 
     private MetricSnapshot info() {
-      InfoSnapshot.Builder family = InfoSnapshot.builder().name(name).help(help);
+      InfoSnapshot.Builder family =
+          InfoSnapshot.builder().name(metric.publicName()).help(metric.help());
       values
           .keySet()
           .forEach(
@@ -50,7 +49,8 @@ final class MetricFamilies implements MultiCollector {
     }
 
     private MetricSnapshot counter() {
-      CounterSnapshot.Builder family = CounterSnapshot.builder().name(name).help(help);
+      CounterSnapshot.Builder family =
+          CounterSnapshot.builder().name(metric.publicName()).help(metric.help());
       values.forEach(
           (labels, value) ->
               family.dataPoint(
@@ -59,7 +59,8 @@ final class MetricFamilies implements MultiCollector {
     }
 
     private MetricSnapshot gauge() {
-      GaugeSnapshot.Builder family = GaugeSnapshot.builder().name(name).help(help);
+      GaugeSnapshot.Builder family =
+          GaugeSnapshot.builder().name(metric.publicName()).help(metric.help());
       values.forEach(
           (labels, value) ->
               family.dataPoint(
@@ -75,38 +76,21 @@ final class MetricFamilies implements MultiCollector {
 
   @Override
   public MetricSnapshots collect() {
-    Map<String, Family> families = new LinkedHashMap<>();
-    for (MetricSample each : samples) {
-      Metric metric = each.metric();
-      add(families, each, new Series(metric.publicName(), labels(each), metric.help()));
-      DeprecatedMetrics.series(metric, each.labelValue())
-          .ifPresent(series -> add(families, each, series));
-    }
+    Map<Metric, Family> families = new EnumMap<>(Metric.class);
+    for (MetricSample each : samples)
+      families
+          .computeIfAbsent(each.metric(), metric -> new Family(metric, new LinkedHashMap<>()))
+          .values()
+          .put(labels(each), each.value());
     MetricSnapshots.Builder all = MetricSnapshots.builder();
     families.values().forEach(family -> all.metricSnapshot(family.snapshot()));
     return all.build();
   }
 
-  private static void add(Map<String, Family> families, MetricSample sample, Series series) {
-    families
-        .computeIfAbsent(
-            series.family(),
-            name -> new Family(name, sample.metric().kind(), series.help(), new LinkedHashMap<>()))
-        .values()
-        .put(labels(series.labels()), sample.value());
-  }
-
-  private static Map<String, String> labels(MetricSample sample) {
-    Map<String, String> labels = new TreeMap<>();
+  private static Labels labels(MetricSample sample) {
     Metric metric = sample.metric();
-    if (!metric.label().isEmpty()) labels.put(metric.label(), sample.labelValue());
-    DeprecatedMetrics.secondLabel(metric).ifPresent(old -> labels.put(old, sample.labelValue()));
-    if (metric == Metric.BUILD) labels.put("commit", BuildVersion.OURS.commit());
-    return labels;
-  }
-
-  private static Labels labels(Map<String, String> values) {
-    return Labels.of(
-        values.keySet().toArray(String[]::new), values.values().toArray(String[]::new));
+    Labels labels =
+        metric.label().isEmpty() ? Labels.EMPTY : Labels.of(metric.label(), sample.labelValue());
+    return metric == Metric.BUILD ? labels.add("commit", BuildVersion.OURS.commit()) : labels;
   }
 }

@@ -6,7 +6,7 @@ import java.util.Locale;
 
 /**
  * The metrics of a node. Each constant is a family of {@code /metrics}, or a reason of {@link
- * #DATA_DISCARDED}. {@link DeprecatedMetrics} has their earlier names.
+ * #DATA_DISCARDED}.
  */
 public enum Metric {
   READS_REFUSED(Kind.COUNTED, "Rejected reads."),

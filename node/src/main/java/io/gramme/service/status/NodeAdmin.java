@@ -20,7 +20,6 @@ import io.gramme.documents.NodeSelf;
 import io.gramme.documents.Replica;
 import io.gramme.documents.RingStatus;
 import io.gramme.documents.SlowList;
-import io.gramme.platform.stats.DeprecatedMetrics;
 import io.gramme.platform.stats.FailedRequests;
 import io.gramme.platform.stats.Latency;
 import io.gramme.platform.stats.Metric;
@@ -195,7 +194,7 @@ public final class NodeAdmin implements Admin {
     putCounts(all, "vnode_puts", Metric.VNODE_WRITES, now);
     putCounts(all, "read_repairs", Metric.READ_REPAIRS, now);
     all.put("coord_redirs_total", stats.total(Metric.WRITES_FORWARDED));
-    stats.totals().forEach((metric, total) -> put(all, metric, total));
+    stats.totals().forEach((metric, total) -> all.put(metric.publicName(), total));
     WriterStats writer = directory.writer().stats();
     all.put("gramme_write_queue_objects", writer.queuedObjects());
     all.put("gramme_write_queue_bytes", writer.queuedBytes());
@@ -206,7 +205,7 @@ public final class NodeAdmin implements Admin {
     all.put("gramme_buffered_writes_lost", writer.totals().lostBuffered());
     all.put("gramme_hints", view.hints().hints());
     all.put("gramme_hint_bytes", view.hints().bytes());
-    put(all, Metric.RANGES_PENDING_REPAIR, view.hints().pendingRanges());
+    all.put(Metric.RANGES_PENDING_REPAIR.publicName(), view.hints().pendingRanges());
     all.put("gramme_tombstones", view.reports().tombstones().count());
     all.put(
         "ring_members",
@@ -217,12 +216,6 @@ public final class NodeAdmin implements Admin {
     all.put(
         "connected_nodes", view.peers().reachable().stream().map(NodeId::value).sorted().toList());
     return all;
-  }
-
-  /** Adds a metric, also under its deprecated name. */
-  private static void put(SortedMap<String, Object> all, Metric metric, long value) {
-    all.put(metric.publicName(), value);
-    DeprecatedMetrics.publicName(metric).ifPresent(name -> all.put(name, value));
   }
 
   private void putCounts(SortedMap<String, Object> all, String name, Metric metric, long now) {

@@ -215,27 +215,6 @@ class NodeAdminTest {
   }
 
   @Test
-  void returnsTheSameCountUnderADeprecatedName() {
-    long count = 1;
-    for (Metric metric : stats.totals().keySet()) stats.count(metric, count++);
-    Map<String, Object> all = admin.stats();
-    Map.of(
-            "uninformed_not_found", "unverified_not_found",
-            "digests_not_understood", "digest_reads_retried",
-            "shipments_refused", "peer_send_rejected",
-            "stale_dropped", "expired_requests_dropped",
-            "ranges_owed", "range_repairs_required",
-            "ranges_owing", "ranges_pending_repair",
-            "scrub_trees_mended", "scrub_trees_repaired")
-        .forEach(
-            (old, current) ->
-                assertThat(all.get("gramme_" + old))
-                    .as(old)
-                    .isNotNull()
-                    .isEqualTo(all.get("gramme_" + current)));
-  }
-
-  @Test
   void reportsClock() {
     long before = System.currentTimeMillis();
     assertThat(admin.self().clockMillis().orElseThrow())
