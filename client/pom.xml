@@ -122,6 +122,10 @@
               </oldVersion>
               <parameter>
                 <onlyModified>true</onlyModified>
+                <!-- What a release has deprecated may go. -->
+                <excludes>
+                  <exclude>@java.lang.Deprecated</exclude>
+                </excludes>
                 <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
                 <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
               </parameter>

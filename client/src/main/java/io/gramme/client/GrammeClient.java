@@ -112,18 +112,6 @@ public final class GrammeClient implements AutoCloseable {
     return counters.at(ring.view().epoch());
   }
 
-  /**
-   * The released name of {@link #stats}.
-   *
-   * @deprecated use {@link #stats}
-   */
-  @Deprecated
-  public Figures figures() {
-    ClientStats now = stats();
-    return new Figures(
-        now.attempts(), now.retries(), now.hedges(), now.ringReads(), now.ringEpoch());
-  }
-
   /** Closes the client. Operations in flight fail with {@link ClosedClientException}. */
   @Override
   public void close() {

@@ -18,13 +18,6 @@ public record KeyPage(List<Name> keys, String continuation, boolean isComplete) 
   /** The highest number of keys in a page. */
   public static final int MAX_KEYS = 10_000;
 
-  /**
-   * The released name of {@link #MAX_KEYS}.
-   *
-   * @deprecated use {@link #MAX_KEYS}
-   */
-  @Deprecated public static final int MOST_KEYS = MAX_KEYS;
-
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** Copies the list. */

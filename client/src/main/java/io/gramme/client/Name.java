@@ -13,13 +13,6 @@ public final class Name {
   /** The highest number of bytes of a name. */
   public static final int MAX_BYTES = 4096;
 
-  /**
-   * The released name of {@link #MAX_BYTES}.
-   *
-   * @deprecated use {@link #MAX_BYTES}
-   */
-  @Deprecated public static final int MOST_BYTES = MAX_BYTES;
-
   private final byte[] bytes;
 
   private Name(byte[] bytes) {

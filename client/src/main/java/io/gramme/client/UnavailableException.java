@@ -23,14 +23,4 @@ public final class UnavailableException extends GrammeException {
   public boolean mayHaveSucceeded() {
     return mayHaveSucceeded;
   }
-
-  /**
-   * The released name of {@link #mayHaveSucceeded}.
-   *
-   * @deprecated use {@link #mayHaveSucceeded}
-   */
-  @Deprecated
-  public boolean mayBeDone() {
-    return mayHaveSucceeded;
-  }
 }
