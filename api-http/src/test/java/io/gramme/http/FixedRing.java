@@ -26,7 +26,7 @@ final class FixedRing implements RingAdmin {
 
   @Override
   public CompletionStage<AdminResult> createRing(List<Endpoint> members) {
-    return echo("found", members);
+    return echo("create", members);
   }
 
   @Override

@@ -79,7 +79,6 @@ class PermissionsOfRoutesTest {
           Map.entry("/admin/plan", "observe operate"),
           Map.entry("/admin/ring", "user operate"),
           Map.entry("/admin/ring/create", "observe operate"),
-          Map.entry("/admin/ring/found", "observe operate"),
           Map.entry("/admin/ring/join", "observe operate"),
           Map.entry("/admin/ring/changes", "observe operate"),
           Map.entry("/admin/ring/commit", "observe operate"),

@@ -36,8 +36,7 @@ final class RingExchanges {
 
   static Stream<Exchange> requests() {
     return Stream.of(
-        echo("/admin/ring/create", "{\"members\":[\"h1:1\",\"h2:1\"]}", "found [h1:1, h2:1]"),
-        echo("/admin/ring/found", "{\"members\":[\"h1:1\",\"h2:1\"]}", "found [h1:1, h2:1]"),
+        echo("/admin/ring/create", "{\"members\":[\"h1:1\",\"h2:1\"]}", "create [h1:1, h2:1]"),
         echo("/admin/ring/join", "{\"seed\":\"h1:8098\"}", "join h1:8098"),
         change("\"join\",\"by\":\"h4:1\"", "Join[by=h4:1]"),
         change("\"leave\",\"node\":\"n2\"", "Leave[node=n2]"),

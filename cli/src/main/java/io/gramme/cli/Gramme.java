@@ -77,9 +77,6 @@ public record Gramme(
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final String DEFAULT_NODE = "127.0.0.1:8098";
 
-  /** The released names of commands, which stay as deprecated aliases. */
-  private static final Map<String, String> DEPRECATED_NAMES = Map.of("create", "found");
-
   /** The second names of options, which users know from other stores. */
   private static final Map<String, String> OPTION_ALIASES = Map.of("--expires-in", "--ttl");
 
@@ -287,7 +284,6 @@ public record Gramme(
   private CommandSpec spec(Action action) {
     CommandSpec spec = CommandSpec.wrapWithoutInspection(action);
     addShared(spec);
-    Optional.ofNullable(DEPRECATED_NAMES.get(action.name())).ifPresent(name -> spec.aliases(name));
     action.options().forEach(option -> spec.addOption(option(option)));
     int index = 0;
     for (Action.Argument argument : action.arguments()) {

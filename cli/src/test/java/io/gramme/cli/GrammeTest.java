@@ -82,17 +82,6 @@ class GrammeTest {
   }
 
   @Test
-  void createsRingByDeprecatedCommandAndRoute() {
-    nodes.respond("POST h7:1/admin/ring/create", 404, "not found\n");
-    nodes.respond("POST h7:1/admin/ring/found", 200, DONE);
-    assertThat(run("found", "h7:1")).isZero();
-    assertThat(nodes.requests())
-        .containsExactly(
-            "POST h7:1/admin/ring/create {\"members\":[\"h7:1\"]}",
-            "POST h7:1/admin/ring/found {\"members\":[\"h7:1\"]}");
-  }
-
-  @Test
   void commitsCurrentPlanWhenNoneIsGiven() {
     nodes.respond("GET h1:8098/admin/plan", 200, "{\"plan\":\"f00\"}");
     nodes.respond("POST h1:8098/admin/ring/commit", 200, DONE);

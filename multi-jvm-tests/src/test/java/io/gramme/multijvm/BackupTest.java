@@ -163,7 +163,7 @@ class BackupTest {
             () ->
                 node.isRunning()
                     && node.client()
-                            .post("/admin/ring/found", "{\"members\":[\"" + address(node) + "\"]}")
+                            .post("/admin/ring/create", "{\"members\":[\"" + address(node) + "\"]}")
                             .status()
                         == 200);
     node.awaitServing();

@@ -18,7 +18,7 @@ record Explanation(List<Event> events) {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** One event. */
-  record Event(String what, String node, String detail) {}
+  record Event(String type, String node, String detail) {}
 
   /** Reads the explanation in the header of a response. */
   static Explanation ofHeader(NodeResponse response) {
@@ -39,7 +39,7 @@ record Explanation(List<Event> events) {
   private static Event event(Map<?, ?> shown) {
     Object detail = shown.get("detail");
     return new Event(
-        String.valueOf(shown.get("event")),
+        String.valueOf(shown.get("type")),
         String.valueOf(shown.get("node")),
         detail instanceof String text ? text : "");
   }
@@ -50,15 +50,15 @@ record Explanation(List<Event> events) {
   }
 
   /** The nodes of all events of one kind. */
-  Set<String> nodes(String what) {
+  Set<String> nodes(String type) {
     return events.stream()
-        .filter(each -> each.what().equals(what))
+        .filter(each -> each.type().equals(type))
         .map(Event::node)
         .collect(Collectors.toSet());
   }
 
   /** The details of all events of one kind. */
-  List<String> details(String what) {
-    return events.stream().filter(each -> each.what().equals(what)).map(Event::detail).toList();
+  List<String> details(String type) {
+    return events.stream().filter(each -> each.type().equals(type)).map(Event::detail).toList();
   }
 }

@@ -236,7 +236,7 @@ final class Jvms
         certificates
             .map(it -> RingUser.operatorOf(first, it.trusted()).at(first))
             .orElse(first.client());
-    return client.post("/admin/ring/found", "{\"members\":[" + addresses + "]}").status()
+    return client.post("/admin/ring/create", "{\"members\":[" + addresses + "]}").status()
         == FOUNDED;
   }
 

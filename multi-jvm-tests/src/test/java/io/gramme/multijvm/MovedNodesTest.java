@@ -91,7 +91,7 @@ class MovedNodesTest {
             .collect(Collectors.joining(",", "{\"members\":[", "]}"));
     StoreClient first = nodes.get(0).client();
     Waiting.that("the ring exists")
-        .until(() -> first.post("/admin/ring/found", members).status() == 200);
+        .until(() -> first.post("/admin/ring/create", members).status() == 200);
     nodes.forEach(NodeProcess::awaitServing);
   }
 

@@ -167,7 +167,7 @@ final class NamespaceCluster
               StoreClient client = first.client();
               client.send(
                   client
-                      .request("/admin/ring/found")
+                      .request("/admin/ring/create")
                       .header("Content-Type", "application/json")
                       .POST(BodyPublishers.ofString(members)));
               return first.self().get("ring_epoch") instanceof Number epoch

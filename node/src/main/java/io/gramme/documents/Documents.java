@@ -3,13 +3,16 @@ package io.gramme.documents;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Converts documents between their records and JSON. Thread-safe. {@link DocumentMapper} has the
- * rules, and {@link DeprecatedFields} the names that released versions use.
+ * rules.
  */
 public final class Documents {
 
@@ -18,15 +21,25 @@ public final class Documents {
   private Documents() {}
 
   /**
-   * The JSON of a document, with its deprecated fields. All fields are sorted by name, because
-   * scripts read the first field with a name.
+   * The JSON of a document. All fields are sorted by name, because scripts read the first field
+   * with a name.
    *
    * @param document a record of this package, a list of them, or an optional one. The JSON of an
    *     empty one has no fields
    */
   public static JsonNode tree(Object document) {
     if (Optional.empty().equals(document)) return MAPPER.createObjectNode();
-    return DeprecatedFields.added(MAPPER.valueToTree(document));
+    return sorted(MAPPER.valueToTree(document));
+  }
+
+  /** Jackson's own order would keep the fields of an unwrapped record together. */
+  private static JsonNode sorted(JsonNode value) {
+    if (value.isArray())
+      return MAPPER.createArrayNode().addAll(value.valueStream().map(Documents::sorted).toList());
+    if (!value.isObject()) return value;
+    SortedMap<String, JsonNode> fields = new TreeMap<>();
+    value.forEachEntry((name, field) -> fields.put(name, sorted(field)));
+    return new ObjectNode(MAPPER.getNodeFactory(), fields);
   }
 
   /**
@@ -68,7 +81,7 @@ public final class Documents {
   private static <T> T read(JsonNode tree, JavaType type) {
     if (!tree.isContainerNode()) throw new InvalidDocumentException();
     try {
-      return MAPPER.treeToValue(DeprecatedFields.renamed(tree), type);
+      return MAPPER.treeToValue(tree, type);
     } catch (IOException e) {
       throw new InvalidDocumentException(e);
     }

@@ -100,14 +100,6 @@ class DocumentsTest {
   }
 
   @Test
-  void prefersCurrentNameToDeprecatedOne() {
-    assertThat(Documents.read(json("{'not_told_yet':['ann']}"), RingCreated.class).notNotified())
-        .containsExactly("ann");
-    JsonNode both = json("{'not_told_yet':['ann'],'not_notified':['bob']}");
-    assertThat(Documents.read(both, RingCreated.class).notNotified()).containsExactly("bob");
-  }
-
-  @Test
   void readsFlatGroupsOfFields() {
     NodeSelf self = Documents.read(json("{'id':'ann','cluster_size':3}"), NodeSelf.class);
     assertThat(self.identity()).isEqualTo(new NodeIdentity("ann", 0, "", "", "", 0));

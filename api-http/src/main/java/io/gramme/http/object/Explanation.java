@@ -27,18 +27,6 @@ record Explanation(Trace trace) {
   /** The maximum size of the response header. */
   static final int MAX_HEADER_BYTES = 6 << 10;
 
-  /**
-   * The type of each event whose text differs from it. The texts are deprecated aliases. The type
-   * of all other events is their text, with underscores.
-   */
-  static final Map<String, String> TYPES =
-      Map.of(
-          "told", "sent",
-          "made it", "created",
-          "gave up", "timed_out",
-          "told the client", "responded",
-          "owed", "repair_required");
-
   private static final String PARAMETER = "explain";
   private static final String TRUE = "true";
 
@@ -111,8 +99,7 @@ record Explanation(Trace trace) {
   private static Map<String, Object> shown(Event event) {
     Map<String, Object> shown = new LinkedHashMap<>();
     shown.put("ms", Math.round(event.nanos() / NANOS_PER_MICRO) / MICROS_PER_MILLI);
-    shown.put("type", TYPES.getOrDefault(event.what(), event.what().replace(' ', '_')));
-    shown.put("event", event.what());
+    shown.put("type", event.type());
     shown.put("node", event.node().value());
     if (!event.detail().isEmpty()) shown.put("detail", event.detail());
     return shown;

@@ -107,8 +107,6 @@ public final class RouteTable {
             .get(OBSERVE, to -> to.types()::all)
             .unless(Resources::incomplete),
         forOperators("/admin/ring/create").post(OPERATE, to -> to.ring()::create),
-        // The deprecated alias.
-        forOperators("/admin/ring/found").post(OPERATE, to -> to.ring()::create),
         forOperators("/admin/ring/join").post(OPERATE, to -> to.ring()::join),
         forOperators("/admin/ring/changes")
             .get(OBSERVE, to -> to.ring()::staged)

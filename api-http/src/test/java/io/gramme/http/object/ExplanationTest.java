@@ -8,7 +8,6 @@ import io.gramme.http.exchange.Header;
 import io.gramme.http.exchange.Json;
 import io.gramme.http.exchange.Response;
 import io.gramme.request.coordination.Trace;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -32,30 +31,13 @@ class ExplanationTest {
   }
 
   @Test
-  void returnsTheTypeOfEachEventWithItsDeprecatedText() {
-    Map<String, String> expected = new LinkedHashMap<>(Explanation.TYPES);
-    expected.put("asked", "asked");
-    expected.put("not counted", "not_counted");
-    expected.keySet().forEach(text -> trace.note(text, ANN, ""));
-    Map<String, Object> document =
-        Json.object(Blob.utf8(header(new Explanation(trace).addTo(ANSWER)))).orElseThrow();
-    assertThat((List<?>) document.get("events"))
-        .extracting(
-            event -> ((Map<?, ?>) event).get("event") + "=" + ((Map<?, ?>) event).get("type"))
-        .containsExactlyElementsOf(
-            expected.entrySet().stream()
-                .map(each -> each.getKey() + "=" + each.getValue())
-                .toList());
-  }
-
-  @Test
   void returnsAllEventsThatFit() {
     trace.note("asked", ANN, "a primary");
     trace.note("answered", ANN, "");
     assertThat(header(new Explanation(trace).addTo(ANSWER)))
         .matches(
-            "\\{\"events\":\\[\\{\"ms\":[0-9.E-]+,\"type\":\"asked\",\"event\":\"asked\",\"node\":\"ann\",\"detail\":\"a"
-                + " primary\"},\\{\"ms\":[0-9.E-]+,\"type\":\"answered\",\"event\":\"answered\","
+            "\\{\"events\":\\[\\{\"ms\":[0-9.E-]+,\"type\":\"asked\",\"node\":\"ann\",\"detail\":\"a"
+                + " primary\"},\\{\"ms\":[0-9.E-]+,\"type\":\"answered\","
                 + "\"node\":\"ann\"}]}");
   }
 

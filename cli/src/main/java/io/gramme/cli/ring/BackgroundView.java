@@ -97,7 +97,7 @@ final class BackgroundView {
         Table.of(
             "node",
             "running",
-            "in doubt", // released column, an alias of "unverified"
+            "unverified",
             "sessions",
             "compared",
             "sent",

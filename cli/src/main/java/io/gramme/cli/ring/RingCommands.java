@@ -20,16 +20,11 @@ import io.gramme.documents.StagedList;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.apache.hc.core5.http.HttpStatus;
 
 /** The commands that change a ring, in the order of their use. */
 public final class RingCommands {
 
   private static final String CREATE = "/admin/ring/create";
-
-  /** The deprecated route, which released nodes have. */
-  private static final String FOUND = "/admin/ring/found";
-
   static final String JOIN = "/admin/ring/join";
   static final String STAGED = "/admin/ring/changes";
   static final String PLAN = "/admin/plan";
@@ -88,8 +83,7 @@ public final class RingCommands {
       throws NodeUnreachableException {
     ObjectNode document = NodeSession.document();
     members.forEach(document.putArray("members")::add);
-    NodeResponse response = first.post(CREATE, document);
-    return response.status() == HttpStatus.SC_NOT_FOUND ? first.post(FOUND, document) : response;
+    return first.post(CREATE, document);
   }
 
   private static Action join() {

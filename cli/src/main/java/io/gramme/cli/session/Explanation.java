@@ -34,8 +34,7 @@ public record Explanation(String header) {
       table =
           table.row(
               each.path("ms").asText(),
-              // A node of an earlier version sends only the deprecated field.
-              each.path(each.has("type") ? "type" : "event").asText(),
+              each.path("type").asText(),
               each.path("node").asText(),
               each.path("detail").asText());
     List<String> lines = new ArrayList<>(table.lines());

@@ -248,8 +248,8 @@ class KeyCommandsTest {
   @Test
   void printsExplanationToErrorStream() {
     String header =
-        "{\"events\":[{\"ms\":0.3,\"event\":\"asked\",\"node\":\"n2\"},"
-            + "{\"ms\":1.25,\"type\":\"answered\",\"event\":\"old\",\"node\":\"n2\",\"detail\":\"1 version\"}],"
+        "{\"events\":[{\"ms\":0.3,\"type\":\"asked\",\"node\":\"n2\"},"
+            + "{\"ms\":1.25,\"type\":\"answered\",\"node\":\"n2\",\"detail\":\"1 version\"}],"
             + "\"cut\":4}";
     runner.nodes.respond(
         "GET " + NOTE, CommandRunner.response(200, "bread", "x-gramme-explain", header));

@@ -71,7 +71,7 @@ record ConsensusExplanation(Trace trace, NodeId self, ConsensusPlan plan) {
   }
 
   void decided(Decision decision) {
-    if (trace.isOn()) trace.note("told the client", self, outcome(decision));
+    if (trace.isOn()) trace.note("responded", self, outcome(decision));
   }
 
   private String outcome(Decision decision) {

@@ -39,7 +39,7 @@ public final class ExplanationText {
     else if (reply instanceof VnodeProtocol.VersionQueued)
       trace.note("queued", reply.from(), "the version waits for its sync");
     else if (reply instanceof VnodeProtocol.VersionCreated created)
-      trace.note("made it", created.from(), "now stores " + created(created.siblings(), plan));
+      trace.note("created", created.from(), "now stores " + created(created.siblings(), plan));
     else if (reply instanceof VnodeProtocol.LaterVersionFound)
       trace.note("refused", reply.from(), "it stores a version with a later time");
     else trace.note("stored", reply.from(), "");

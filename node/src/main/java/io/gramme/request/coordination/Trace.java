@@ -25,11 +25,11 @@ public final class Trace {
    * An event of the request.
    *
    * @param nanos time since the request arrived
-   * @param what kind of event, in one to three words
+   * @param type kind of event, as clients receive it: lower case, with underscores
    * @param node node that the event concerns
    * @param detail explanation; may be empty
    */
-  public record Event(long nanos, String what, NodeId node, String detail) {}
+  public record Event(long nanos, String type, NodeId node, String detail) {}
 
   private final boolean isOn;
   private final long beganNanos = System.nanoTime();
@@ -52,9 +52,9 @@ public final class Trace {
   }
 
   /** Records an event that happens now. */
-  public void note(String what, NodeId node, String detail) {
+  public void note(String type, NodeId node, String detail) {
     if (!isOn) return;
-    Event event = new Event(System.nanoTime() - beganNanos, what, node, detail);
+    Event event = new Event(System.nanoTime() - beganNanos, type, node, detail);
     synchronized (events) {
       if (events.size() < MAX_EVENTS) events.add(event);
       else omitted++;

@@ -88,8 +88,8 @@ class ConsensusRequestsTest {
     assertThat(stats.total(ConsensusOutcome.WRITTEN)).isEqualTo(1);
     assertThat(trace.whenEnded()).succeedsWithin(LONG);
     assertThat(trace.events())
-        .extracting(Trace.Event::what)
-        .containsExactly("plans", "asked", "answered", "asked", "stored", "told the client");
+        .extracting(Trace.Event::type)
+        .containsExactly("plans", "asked", "answered", "asked", "stored", "responded");
   }
 
   /** The node may have started from a backup, whose promises are below the lost revisions. */

@@ -112,7 +112,7 @@ public sealed interface ReadEffect {
 
     @Override
     public void explain(Trace trace, NodeId self) {
-      trace.note("not counted", primary, "the replica is unverified");
+      trace.note("not_counted", primary, "the replica is unverified");
     }
   }
 
@@ -124,7 +124,7 @@ public sealed interface ReadEffect {
 
     @Override
     public void explain(Trace trace, NodeId self) {
-      trace.note("told the client", self, ExplanationText.outcome(outcome));
+      trace.note("responded", self, ExplanationText.outcome(outcome));
     }
   }
 

@@ -206,7 +206,7 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
   public void onDeadlinePassed() {
     if (!isAnswered) {
       waits.awaited(silentNode());
-      request.trace().note("gave up", router.self(), ExplanationText.DEADLINE_PASSED);
+      request.trace().note("timed_out", router.self(), ExplanationText.DEADLINE_PASSED);
     }
     apply(round.onDeadline());
   }

@@ -202,7 +202,7 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
   @Override
   public void onDeadlinePassed() {
     hasDeadlinePassed = true;
-    trace.note("gave up", router.self(), ExplanationText.DEADLINE_PASSED);
+    trace.note("timed_out", router.self(), ExplanationText.DEADLINE_PASSED);
     startTimeout();
     apply(round.onDeadline());
   }

@@ -130,7 +130,7 @@ public sealed interface WriteEffect {
 
     @Override
     public void explain(Trace trace, NodeId self) {
-      trace.note("told", learner, "a learner, which does not count toward the quorum");
+      trace.note("sent", learner, "a learner, which does not count toward the quorum");
     }
   }
 
@@ -174,7 +174,7 @@ public sealed interface WriteEffect {
 
     @Override
     public void explain(Trace trace, NodeId self) {
-      trace.note("owed", primary, "a range repair of its partition is recorded");
+      trace.note("repair_required", primary, "a range repair of its partition is recorded");
     }
   }
 
@@ -199,7 +199,7 @@ public sealed interface WriteEffect {
 
     @Override
     public void explain(Trace trace, NodeId self) {
-      trace.note("told the client", self, ExplanationText.outcome(outcome));
+      trace.note("responded", self, ExplanationText.outcome(outcome));
     }
   }
 

@@ -102,7 +102,7 @@ class ExplanationTest {
             "asked cat: a primary",
             "answered bob: 1 version",
             "answered ann: not found",
-            "told the client ann: 1 version",
+            "responded ann: 1 version",
             "stale ann: the replica lacks a version of the response",
             "answered cat: not found, but the replica is unverified",
             "repaired ann: sent 1 version",
@@ -129,7 +129,7 @@ class ExplanationTest {
             "answered ann: not found",
             "asked bob: for the value of its digest, because no other replica has returned it",
             "answered bob: 1 version",
-            "told the client ann: 1 version",
+            "responded ann: 1 version",
             "stale ann: the replica lacks a version of the response",
             "repaired ann: sent 1 version");
   }
@@ -149,10 +149,10 @@ class ExplanationTest {
     assertThat(stats.total(Metric.SUSPECTED_PRIMARIES_ASKED)).isEqualTo(1);
     read.tell(new RequestEvent.Replied(new KeyRead(1, ANN, MILK, POLICY, true)));
     read.tell(new RequestEvent.NodeLost(BOB));
-    kit.createTestProbe().awaitAssert(() -> lines("told the client"));
+    kit.createTestProbe().awaitAssert(() -> lines("responded"));
     assertThat(lines())
         .contains("asked bob: a suspected primary, because no other node is left")
-        .anyMatch(line -> line.startsWith("told the client ann: rejected, because R has"));
+        .anyMatch(line -> line.startsWith("responded ann: rejected, because R has"));
   }
 
   /** A threshold of zero makes every request slow. */
@@ -161,7 +161,7 @@ class ExplanationTest {
     var read = read(Set.of(ANN, BOB, CAT));
     read.tell(new RequestEvent.Replied(new KeyRead(1, ANN, MILK, POLICY, true)));
     read.tell(new RequestEvent.Replied(new KeyRead(1, CAT, MILK, POLICY, true)));
-    kit.createTestProbe().awaitAssert(() -> lines("told the client"));
+    kit.createTestProbe().awaitAssert(() -> lines("responded"));
     assertThat(stats.slow().latest())
         .singleElement()
         .matches(slow -> slow.operation().equals("read") && slow.slowestPeer().equals("cat"));
@@ -196,11 +196,11 @@ class ExplanationTest {
         .containsExactly(
             "plans ann: partition 7, primaries ann bob cat, needs W=2",
             "asked ann: to create the version, with durability os",
-            "made it ann: now stores 1 version",
+            "created ann: now stores 1 version",
             "asked bob: to store 1 version, with durability os",
             "asked dan: a fallback, to store a hint for cat",
             "stored bob: ",
-            "told the client ann: written; 1 version",
+            "responded ann: written; 1 version",
             "stored dan: ");
   }
 
@@ -213,7 +213,7 @@ class ExplanationTest {
     write.tell(new RequestEvent.Replied(new VersionCreated(1, ANN, Siblings.of(again))));
     kit.createTestProbe()
         .awaitAssert(
-            () -> lines("made it ann: now stores 1 version, which supersedes a tombstone"));
+            () -> lines("created ann: now stores 1 version, which supersedes a tombstone"));
   }
 
   @Test
@@ -222,7 +222,7 @@ class ExplanationTest {
     write.tell(new RequestEvent.Replied(new VersionCreated(1, ANN, MILK)));
     write.tell(new RequestEvent.Replied(new Stored(1, BOB)));
     kit.createTestProbe().awaitAssert(() -> assertThat(linesAtReply).isNotEmpty());
-    assertThat(linesAtReply).endsWith("stored bob: ", "told the client ann: written; 1 version");
+    assertThat(linesAtReply).endsWith("stored bob: ", "responded ann: written; 1 version");
   }
 
   @Test
@@ -231,7 +231,7 @@ class ExplanationTest {
     var outcome = new WriteOutcome.Written(MILK, Context.NONE);
     write.tell(
         new RequestEvent.ForwardAnswered(new CoordinationProtocol.WriteAnswered(1, BOB, outcome)));
-    kit.createTestProbe().awaitAssert(() -> lines("told the client"));
+    kit.createTestProbe().awaitAssert(() -> lines("responded"));
     assertThat(lines())
         .contains(
             "forwarded bob: the coordinator; this explanation omits its requests",
@@ -282,7 +282,7 @@ class ExplanationTest {
 
   private List<String> lines() {
     return trace.events().stream()
-        .map(event -> event.what() + " " + event.node() + ": " + event.detail())
+        .map(event -> event.type() + " " + event.node() + ": " + event.detail())
         .toList();
   }
 
