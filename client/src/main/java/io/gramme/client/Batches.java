@@ -123,7 +123,6 @@ record Batches<T>(
 
   /** The result of each key. */
   static JsonNode results(Response response, int keys) {
-    if (response.isUnknownRoute()) throw new UnsupportedRequestException("the node has no batches");
     if (response.status() != HttpStatus.SC_OK) throw response.problem();
     JsonNode results = new KeysDocument(response.body()).results().path("results");
     if (!results.isArray() || results.size() != keys)

@@ -14,22 +14,18 @@ import java.util.stream.Stream;
  * The values of one type in one bucket. Each operation blocks until it has ended; {@link #async}
  * returns the same operations without blocking. Immutable and thread-safe.
  *
- * <p><b>Retries.</b> A response can be lost after the server has performed the request. A retried
- * operation may therefore run twice.
+ * <p><b>Retries.</b> A response can be lost after the server has performed the request. All
+ * attempts of a write carry one identity, by which the nodes recognize a retry. The write therefore
+ * takes effect once, and a retry replaces no later write of another client.
  *
  * <ul>
  *   <li>Reads are always retried.
- *   <li>Writes with a context are retried. If the bucket keeps siblings, a retry can leave two
- *       siblings with equal bytes. Reads return them as one, and the next write with its context
- *       removes them. If the bucket keeps the last write, a retry can replace a later write of
- *       another client. In such a bucket, concurrent writers always can replace each other's
- *       writes, so use siblings if each write matters.
+ *   <li>Writes with a context are retried.
  *   <li>Writes without a context ("blind writes") are retried only if no node can have received the
  *       request, or if {@link Options#repeatingBlindWrites} allows it. Otherwise the {@link
  *       UnavailableException} states that the write may have succeeded: read the key, then decide.
- *   <li>In a consistent type, a write takes effect at most once. After an attempt with an unknown
- *       outcome, an operation succeeds or throws {@link UnavailableException}. It reports no
- *       conflict then.
+ *   <li>In a consistent type, after an attempt with an unknown outcome, an operation succeeds or
+ *       throws {@link UnavailableException}. It reports no conflict then.
  *   <li>Renewals are always retried. Merge patches and increments are retried only if they have
  *       certainly changed nothing.
  * </ul>
@@ -370,7 +366,6 @@ public final class Bucket<T> {
    * @return whether the key has a value
    * @throws UnavailableException also if too few primaries have stored the expiry
    * @throws RefusedRequestException also without a lifetime, and in a bucket with siblings
-   * @throws UnsupportedRequestException if a node has a version without renewals
    */
   public boolean renew(Name key) {
     return runner.now(() -> operations.patches().renew(key));
@@ -410,7 +405,6 @@ public final class Bucket<T> {
    * @throws UnavailableException also after one attempt with an unknown outcome
    * @throws RefusedRequestException also if the type is not consistent, or the value is no JSON
    * @throws TooLargeException if the patch or its result exceeds a limit
-   * @throws UnsupportedRequestException if the node has a version without merge patches
    */
   public boolean patch(Name key, Map<String, ?> fields) {
     byte[] patch = operations.patches().encoded(fields);
@@ -448,7 +442,6 @@ public final class Bucket<T> {
    *     most once
    * @throws RefusedRequestException also if the type is not consistent, or if the value or the sum
    *     is no number of 64 bits
-   * @throws UnsupportedRequestException if the node has a version without increments
    */
   public long increment(Name key, long amount) {
     return runner.now(() -> operations.patches().increment(key, amount));
@@ -464,7 +457,6 @@ public final class Bucket<T> {
    * #get(Name)}; together they are no snapshot.
    *
    * @return a result for each key, in their order; it is empty if the key has no value
-   * @throws UnsupportedRequestException if the server has no batches
    */
   public Map<Name, Found<T>> getAllByName(Collection<Name> keys) {
     return runner.now(() -> operations.batches().getAll(keys));
@@ -616,7 +608,6 @@ public final class Bucket<T> {
    *     entries
    * @throws RefusedRequestException if a term, the expression or the continuation is invalid
    * @throws TooLargeException if the page exceeds a limit of the client or the server
-   * @throws UnsupportedRequestException if the server has no indexes
    */
   public MatchPage query(Query query, int max, String continuation) {
     MatchPage.checkSize(max);
@@ -629,7 +620,6 @@ public final class Bucket<T> {
    *
    * @param max the number of keys, 1 to {@link KeyPage#MAX_KEYS}; the server may return fewer
    * @param continuation of the previous page; empty for the first
-   * @throws UnsupportedRequestException if the server does not list keys
    */
   public KeyPage keys(int max, String continuation) {
     KeyPage.checkSize(max);
@@ -668,7 +658,6 @@ public final class Bucket<T> {
    * @throws MissingChangesException if changes after the cursor may be missing
    * @throws RefusedRequestException with 409 if the bucket has no feed; with 400 if the cursor is
    *     damaged, or belongs to another bucket or ring
-   * @throws UnsupportedRequestException if the server has no change feeds
    */
   public Changes<T> changes(String cursor, int max, Duration wait) {
     WaitingOperations.check(max, wait);

@@ -36,11 +36,10 @@ record BucketListings(RequestExecutor requests, Limits limits, BucketName name, 
         new KeysDocument(
                 results(query, "&values=true", Math.min(max, Batches.MAX_KEYS), continuation))
             .results();
-    // An earlier version ignores the parameter.
-    if (!page.path("results").isArray()) throw withoutRecords();
+    if (!page.path("results").isArray()) throw malformed();
     List<ValueMatch<T>> matches = new ArrayList<>();
     for (JsonNode each : page.path("results")) {
-      if (!each.path("status").isInt()) throw withoutRecords();
+      if (!each.path("status").isInt()) throw malformed();
       matches.add(
           new ValueMatch<>(
               Term.ofBytes(FormEncoding.decode(each.path("term").asText())),
@@ -59,15 +58,15 @@ record BucketListings(RequestExecutor requests, Limits limits, BucketName name, 
       JsonNode page =
           new KeysDocument(results(query, "&count=true", MatchPage.MAX_MATCHES, continuation))
               .results();
-      if (!page.has("count")) throw withoutRecords();
+      if (!page.has("count")) throw malformed();
       count += page.path("count").asLong();
       continuation = advanced(continuation, page.path("continuation").asText(""));
     } while (!continuation.isEmpty());
     return count;
   }
 
-  private static UnsupportedRequestException withoutRecords() {
-    return new UnsupportedRequestException("the node has no queries with values or counts");
+  private static MalformedAnswerException malformed() {
+    return new MalformedAnswerException("the response is no page of results");
   }
 
   private byte[] results(Query query, String form, int max, String continuation) {
@@ -78,10 +77,7 @@ record BucketListings(RequestExecutor requests, Limits limits, BucketName name, 
       if (reading.containsKey(option))
         target.append('&').append(option).append('=').append(reading.get(option));
     Response response = page(target.toString(), continuation);
-    if (response.isNotFound()) throw new UnsupportedRequestException("the node has no indexes");
     if (response.status() != HttpStatus.SC_OK) throw response.problem();
-    if (query.isDescending() && response.header("x-gramme-order").isEmpty())
-      throw new UnsupportedRequestException("the node has no queries in descending order");
     return response.body();
   }
 

@@ -2,7 +2,6 @@ package io.gramme.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -21,16 +20,13 @@ record DeclaredIndexes(RequestExecutor requests, Limits limits, BucketName name)
     return fields("?quorum=true", index -> true);
   }
 
-  private Map<String, String> fieldsAtAnyNode() {
-    return fields("", index -> true);
-  }
-
   boolean declare(String index, String field, Duration wait) {
     long beginNanos = System.nanoTime();
-    Map<String, String> all = fieldsAtAnyNode();
-    if (!field.equals(all.put(index, field)))
-      change(
-          "PUT", index, JsonNodeFactory.instance.objectNode().put("field", field).toString(), all);
+    if (!field.equals(fields("", it -> true).get(index))) {
+      String body = JsonNodeFactory.instance.objectNode().put("field", field).toString();
+      Response response = send("PUT", index, body);
+      if (response.status() != HttpStatus.SC_NO_CONTENT) throw response.problem();
+    }
     while (!field.equals(fields("", it -> it.path("built").asBoolean()).get(index))) {
       if (wait.minusNanos(System.nanoTime() - beginNanos).isNegative()) return false;
       requests.sleep(POLL);
@@ -38,33 +34,23 @@ record DeclaredIndexes(RequestExecutor requests, Limits limits, BucketName name)
     return true;
   }
 
-  boolean remove(String index) {
-    Map<String, String> all = fieldsAtAnyNode();
-    if (all.remove(index) == null) return removeUnlisted(index);
-    change("DELETE", index, "", all);
-    return true;
-  }
-
   /**
-   * The list can be from a node that has missed the declaration. Such a node rejects this request.
+   * The list shows whether an attempt without a response has removed the index. It can be from a
+   * node that has missed the declaration, so the request follows in any case. Such a node rejects
+   * it.
    */
-  private boolean removeUnlisted(String index) {
-    Response response = send("DELETE", pathOf(index), "");
-    if (response.isUnknownRoute()) return false;
+  boolean remove(String index) {
+    boolean isListed = fields("", it -> true).containsKey(index);
+    Response response = send("DELETE", index, "");
+    if (response.isNotFound()) return isListed && response.isRepeated();
     if (response.status() != HttpStatus.SC_NO_CONTENT) throw response.problem();
     return true;
-  }
-
-  private static String pathOf(String index) {
-    return "/indexes/" + Name.of(index).encoded();
   }
 
   private Map<String, String> fields(String query, Predicate<JsonNode> isWanted) {
     Response response =
         requests.sendAnywhere(
             PreparedRequest.get(name.path() + "/indexes" + query, List.of(), limits.answerBytes()));
-    if (response.isUnknownRoute())
-      throw new UnsupportedRequestException("the node has no indexes on fields");
     if (response.status() != HttpStatus.SC_OK) throw response.problem();
     JsonNode indexes = new KeysDocument(response.body()).results().path("indexes");
     if (!indexes.isArray())
@@ -76,27 +62,12 @@ record DeclaredIndexes(RequestExecutor requests, Limits limits, BucketName name)
     return fields;
   }
 
-  /**
-   * Changes one index, so that a repeat undoes nothing else.
-   *
-   * @param all the declarations afterwards, which a node of 0.3.0 needs
-   */
-  private void change(String method, String index, String body, Map<String, String> all) {
-    Response response = send(method, pathOf(index), body);
-    if (response.has(Reason.UNKNOWN_ROUTE)) {
-      ObjectNode properties = JsonNodeFactory.instance.objectNode();
-      all.forEach(properties.putObject("props").putObject("gramme_indexes")::put);
-      response = send("PUT", "/props", properties.toString());
-    }
-    boolean isRemoved = response.isRepeated() && response.isNotFound();
-    if (response.status() != HttpStatus.SC_NO_CONTENT && !isRemoved) throw response.problem();
-  }
-
-  private Response send(String method, String path, String body) {
+  /** Changes one index, so that a repeat undoes nothing else. */
+  private Response send(String method, String index, String body) {
     return requests.sendAnywhere(
         new PreparedRequest(
             method,
-            name.path() + path,
+            name.path() + "/indexes/" + Name.of(index).encoded(),
             PreparedRequest.JSON_BODY,
             body.getBytes(StandardCharsets.UTF_8),
             limits.answerBytes(),

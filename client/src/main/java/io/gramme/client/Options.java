@@ -105,9 +105,8 @@ public record Options(
 
   /**
    * Also retries a write or delete without a context if a node may have performed it. It takes
-   * effect once, except on nodes that ignore its identity: there, a second execution can replace a
-   * later write of another client. Without this option, the client only retries if no node can have
-   * performed the write.
+   * effect once. Without this option, the client only retries if no node can have performed the
+   * write.
    */
   public Options repeatingBlindWrites() {
     return new Options(reading, writing, saying, true);
@@ -120,7 +119,7 @@ public record Options(
    * <p>The client keeps a token for each of the last 10,000 keys that it has written with this
    * option, in any thread and through any {@link Bucket}. Reads need the option too. Conditional
    * writes and deletes without a context read first, so they can fail in the same way; other writes
-   * cannot. Nodes of earlier versions ignore tokens.
+   * cannot.
    */
   public Options readingOwnWrites() {
     return new Options(

@@ -94,15 +94,9 @@ record PatchOperations<T>(BucketOperations<T> bucket, Limits limits, Options opt
     if (returnsValue) parameters.put("returnbody", "true");
     String path = bucket.path(key, BucketOperations.query(parameters));
     boolean isRenewal = body.length == 0;
-    Response response =
-        bucket.send(
-            key,
-            new PreparedRequest(
-                PreparedRequest.PATCH, path, headers, body, limits.answerBytes(), isRenewal));
-    if (response.status() == HttpStatus.SC_NOT_IMPLEMENTED)
-      throw new UnsupportedRequestException(
-          "a node of 0.3.0 or earlier has no renewals, merge patches or increments; upgrade all"
-              + " nodes");
-    return response;
+    return bucket.send(
+        key,
+        new PreparedRequest(
+            PreparedRequest.PATCH, path, headers, body, limits.answerBytes(), isRenewal));
   }
 }

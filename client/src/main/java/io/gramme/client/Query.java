@@ -100,10 +100,6 @@ public final class Query {
     return new Query(index, ends, expression, true);
   }
 
-  boolean isDescending() {
-    return isDescending;
-  }
-
   /** Whether the query selects keys by their names, or all. */
   private boolean isOfKeys() {
     return index.equals(KEY_INDEX) || index.equals(BUCKET_INDEX);

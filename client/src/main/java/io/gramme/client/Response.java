@@ -154,9 +154,4 @@ record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated
   private RefusedRequestException refused() {
     return new RefusedRequestException(status, text());
   }
-
-  /** Whether the version of the node lacks a route that names no key. */
-  boolean isUnknownRoute() {
-    return isNotFound() || has(Reason.UNKNOWN_ROUTE);
-  }
 }

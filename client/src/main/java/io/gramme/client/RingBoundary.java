@@ -18,8 +18,8 @@ import org.apache.hc.core5.http.message.BasicHeader;
  * ring here: behind a tunnel, or after the end of the member. Thread-safe.
  *
  * <p>A request to such an address names ring and data directory, and any other node rejects it.
- * Earlier versions ignore the names, so the address first confirms them in a ping. A request to a
- * seed names only the ring, because a proxy can choose any member.
+ * Another kind of server would ignore the names, so the address first confirms them in a ping. A
+ * request to a seed names only the ring, because a proxy can choose any member.
  */
 final class RingBoundary implements Transport {
 
@@ -67,10 +67,7 @@ final class RingBoundary implements Transport {
     Map<Endpoint, String> members = ring.recipients();
     targets = targetsOf(members);
     confirmed.retainAll(members.keySet());
-    boolean isUsable =
-        isDirect(members)
-            || targets.keySet().containsAll(members.keySet()) && reachesAny(members.keySet());
-    return isUsable ? ring : ring.withoutRoutes();
+    return isDirect(members) || reachesAny(members.keySet()) ? ring : ring.withoutRoutes();
   }
 
   /** Whether a failure of {@link #send} shows that the address leads to another node. */
@@ -106,15 +103,12 @@ final class RingBoundary implements Transport {
 
   private Map<Endpoint, Target> targetsOf(Map<Endpoint, String> members) {
     Map<Endpoint, Target> all = new HashMap<>();
-    boolean isDirect = isDirect(members);
     String ring = "";
     for (Map.Entry<Endpoint, String> member : members.entrySet()) {
       String recipient = member.getValue();
       int slash = recipient.indexOf('/');
-      // A member without the identity of its ring can have a version that confirms nothing.
-      boolean canConfirm = slash > 0;
-      if (canConfirm) ring = recipient.substring(0, slash + 1);
-      if (canConfirm || isDirect) all.put(member.getKey(), Target.of(recipient, canConfirm));
+      if (slash > 0) ring = recipient.substring(0, slash + 1);
+      all.put(member.getKey(), Target.of(recipient, true));
     }
     for (Endpoint seed : settings.seeds()) all.put(seed, Target.of(ring, false));
     return all;

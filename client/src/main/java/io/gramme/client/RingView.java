@@ -11,7 +11,7 @@ import java.util.Map;
  * @param replicas N of the ring; buckets may differ
  * @param preference the HTTP addresses of all members for each partition, the owner first; empty
  *     before the first read, and if the client does not reach these addresses
- * @param recipients what a request to each address names; an empty text for an earlier version
+ * @param recipients what a request to each address names
  * @param addresses the address of each member, by its id
  */
 record RingView(

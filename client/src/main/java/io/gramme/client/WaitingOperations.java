@@ -18,7 +18,7 @@ record WaitingOperations<T>(
   /** The longest wait of one request. A node that hangs looks like one that waits for so long. */
   static final Duration STEP = Duration.ofSeconds(10);
 
-  /** The shortest time between two requests without news. Earlier versions do not wait. */
+  /** The shortest time between two requests without news. A node can respond without a wait. */
   private static final Duration MIN_INTERVAL = Duration.ofMillis(250);
 
   Found<T> watch(Name key, Found<T> known, Duration wait) {
@@ -80,8 +80,6 @@ record WaitingOperations<T>(
       if (max == 1) throw e;
       return page(cursor, max / 2, Duration.ZERO);
     }
-    if (response.isNotFound())
-      throw new UnsupportedRequestException("the node has no change feeds");
     return switch (response.status()) {
       case HttpStatus.SC_OK -> new KeysDocument(response.body()).page(bucket);
       case HttpStatus.SC_GONE -> throw new MissingChangesException(response.text());

@@ -99,13 +99,13 @@ class BatchesTest {
   }
 
   @Test
-  void rejectsNodeThatIgnoresValuesAndCounts() {
+  void rejectsPageWithoutValuesOrCount() {
     node.answering(results("{'Oslo':'ann'}"));
 
     assertThatThrownBy(() -> bucket.queryValues(Query.allKeys()).toList())
-        .isInstanceOf(UnsupportedRequestException.class);
+        .isInstanceOf(MalformedAnswerException.class);
     assertThatThrownBy(() -> bucket.count(Query.allKeys()))
-        .isInstanceOf(UnsupportedRequestException.class);
+        .isInstanceOf(MalformedAnswerException.class);
   }
 
   private void assertUnknown(String... keys) {

@@ -127,13 +127,12 @@ class ChangesTest {
   }
 
   @Test
-  void distinguishesMissingChangesFromMissingFeedAndEarlierVersion() {
-    ann.answering(GONE, Answer.of(409, "no feed"), FakeNode.NOT_FOUND);
+  void distinguishesMissingChangesFromMissingFeed() {
+    ann.answering(GONE, Answer.of(409, "no feed"));
     assertThatExceptionOfType(MissingChangesException.class).isThrownBy(() -> first(notes));
     assertThatExceptionOfType(RefusedRequestException.class)
         .isThrownBy(() -> notes.follow("c", recorder))
         .withMessageContaining("409: no feed");
-    assertThatExceptionOfType(UnsupportedRequestException.class).isThrownBy(() -> first(notes));
   }
 
   @Test
@@ -182,7 +181,9 @@ class ChangesTest {
 
   @Test
   void keepsMirrorWhenUserMayNotList() {
-    ann.answering(page("now"), Answer.of(403, "Permission denied: index"));
+    ann.answering(
+        page("now"),
+        Answer.of(403, "Permission denied: index").with("X-Gramme-Reason", "permission_denied"));
     assertThatExceptionOfType(MissingPermissionException.class)
         .isThrownBy(() -> notes.follow("", recorder));
     assertThat(recorder.calls).isEmpty();

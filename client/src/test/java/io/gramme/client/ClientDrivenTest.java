@@ -175,7 +175,7 @@ class ClientDrivenTest {
   }
 
   @Test
-  void sendsNothingToRestoredCopyOrEarlierVersionAtAddressOfMember() {
+  void sendsNothingToRestoredCopyOrOtherServerAtAddressOfMember() {
     seed.setRing(ring(1, 1, ann, bob, cat, ann));
     ann.identity = "ring/restored";
     bob.identity = "";
@@ -206,17 +206,12 @@ class ClientDrivenTest {
   }
 
   @Test
-  void routesToEarlierVersionsOnlyIfTheyAdvertiseSeed() {
-    ann.identity = "";
-    seed.identity = "";
+  void routesToMemberWhoseRingHasNoIdentityYet() {
+    ann.identity = "/first";
     seed.setRing(ring(1, 1, ann));
     try (GrammeClient client = client()) {
       readKeys(client);
-      assertThat(ann.asked).isEmpty();
-
-      seed.setRing(ring(1, 1, ann, seed));
-      readKeys(client);
-      assertThat(ann.asked).isNotEmpty();
+      assertThat(ann.asked).hasSize(20);
     }
   }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ConditionalWriteTest {
 
   private static final String MARK = "X-Riak-Meta-Gramme-Write";
-  private static final Answer FAILED = Answer.of(412, "the condition does not hold\n");
+  private static final Answer FAILED = Answer.error(412, "changed");
 
   private final FakeNode ann = FakeNode.start();
   private final GrammeClient client = ann.connect();

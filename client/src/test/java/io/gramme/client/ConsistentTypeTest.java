@@ -18,12 +18,17 @@ import org.junit.jupiter.api.Test;
 class ConsistentTypeTest {
 
   private static final String MARK = "X-Riak-Meta-Gramme-Write";
-  private static final Answer ABSENT = consistent(404, "not found\n").with("X-Riak-Vclock", "none");
-  private static final Answer FAILED = consistent(412, "the condition does not hold\n");
+  private static final Answer ABSENT =
+      consistent(404, "not found\n")
+          .with("X-Gramme-Reason", "not_found")
+          .with("X-Riak-Vclock", "none");
+  private static final Answer FAILED =
+      consistent(412, "the condition does not hold\n").with("X-Gramme-Reason", "changed");
   private static final Answer UNKNOWN = consistent(503, "request timed out\n");
-  private static final Answer NOT_REPEATED = consistent(503, "not repeated: read the key\n");
+  private static final Answer NOT_REPEATED =
+      consistent(503, "not repeated: read the key\n").with("X-Gramme-Reason", "not_repeated");
   private static final Answer UNCHANGED = consistent(503, "no majority\n").with("Retry-After", "0");
-  private static final Answer BUSY_PORT = Answer.of(503, "overloaded: x").with("Retry-After", "0");
+  private static final Answer BUSY_PORT = Answer.error(503, "overloaded").with("Retry-After", "0");
 
   private final FakeNode ann = FakeNode.start();
   private final GrammeClient client = ann.connect();

@@ -21,7 +21,8 @@ class CredentialsTest {
 
   private static final Answer WRONG_USER = Answer.of(401, "Unauthorized");
   private static final Answer FORBIDDEN =
-      Answer.of(403, "Permission denied: User 'shop' does not have 'riak_kv.put' on default/notes");
+      Answer.of(403, "Permission denied: User 'shop' does not have 'riak_kv.put' on default/notes")
+          .with("X-Gramme-Reason", "permission_denied");
 
   @Test
   void sendsTheCurrentSecret() {

@@ -1,7 +1,6 @@
 package io.gramme.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gramme.client.FakeNode.Answer;
 import java.time.Duration;
@@ -22,21 +21,18 @@ class DeclaredIndexesTest {
   }
 
   @Test
-  void keepsOtherIndexesAndWaitsForItsOwnField() {
+  void declaresOneIndexAndWaitsForItsOwnField() {
     node.answering(
         index("a_int", "/a", true),
-        Answer.of(404, "no such resource"),
         Answer.of(204, ""),
         index("c_bin", "/old", true),
         index("c_bin", "/c", false),
         index("c_bin", "/c", true));
 
     assertThat(bucket.declareIndex("C_bin", "/c", Duration.ofMinutes(1))).isTrue();
-    assertThat(node.asked).hasSize(6);
+    assertThat(node.asked).hasSize(5);
+    assertThat(node.asked.get(1).path()).endsWith("/indexes/c_bin");
     assertThat(node.asked.get(1).body()).isEqualTo("{\"field\":\"/c\"}");
-    assertThat(node.asked.get(2).body())
-        .as("for a node of 0.3.0")
-        .isEqualTo("{\"props\":{\"gramme_indexes\":{\"a_int\":\"/a\",\"c_bin\":\"/c\"}}}");
   }
 
   @Test
@@ -54,20 +50,14 @@ class DeclaredIndexesTest {
         other,
         Answer.of(204, ""),
         other,
-        Answer.of(404, "not found"),
-        other,
-        Answer.of(404, "no such resource"));
+        FakeNode.NOT_FOUND,
+        index("c_bin", "/c", true),
+        FakeNode.CUT,
+        FakeNode.NOT_FOUND);
 
     assertThat(bucket.removeIndex("c_bin")).isTrue();
     assertThat(bucket.removeIndex("c_bin")).isFalse();
-    assertThat(bucket.removeIndex("c_bin")).as("at a node of 0.3.0").isFalse();
-    assertThat(node.asked).hasSize(6);
-  }
-
-  @Test
-  void namesNodeOfEarlierVersion() {
-    node.answering(Answer.of(404, "no such resource"));
-
-    assertThatThrownBy(bucket::declaredIndexes).isInstanceOf(UnsupportedRequestException.class);
+    assertThat(bucket.removeIndex("c_bin")).as("after a lost response").isTrue();
+    assertThat(node.asked).hasSize(7);
   }
 }

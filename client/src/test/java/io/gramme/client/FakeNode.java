@@ -38,6 +38,11 @@ final class FakeNode implements AutoCloseable {
       return new Answer(status, Map.of(), body.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** An error with its reason. */
+    static Answer error(int status, String reason) {
+      return of(status, reason.replace('_', ' ') + "\n").with("X-Gramme-Reason", reason);
+    }
+
     Answer with(String name, String value) {
       Map<String, String> more = new HashMap<>(headers);
       more.put(name, value);
@@ -48,7 +53,7 @@ final class FakeNode implements AutoCloseable {
   /** Closes the connection without a response. */
   static final Answer CUT = Answer.of(0, "");
 
-  static final Answer NOT_FOUND = Answer.of(404, "not found\n");
+  static final Answer NOT_FOUND = Answer.error(404, "not_found");
   static final Answer DONE = Answer.of(204, "");
 
   /** Requests a certificate from the client, but does not require one, like a node. */
@@ -68,7 +73,7 @@ final class FakeNode implements AutoCloseable {
 
   private static final String RECIPIENT = "X-Gramme-Recipient";
 
-  /** Its ring and directory; empty for a version that ignores recipients. */
+  /** Its ring and directory; empty for another server, which ignores recipients. */
   volatile String identity = "ring/first";
 
   /** Whether it accepts requests and never responds. */
@@ -160,7 +165,7 @@ final class FakeNode implements AutoCloseable {
       String recipient = exchange.getRequestHeaders().getFirst(RECIPIENT);
       boolean checks = recipient != null && !identity.isEmpty();
       if (checks && !isNamedBy(recipient)) {
-        send(exchange, Answer.of(421, "").with("X-Gramme-Reason", "wrong_recipient"));
+        send(exchange, Answer.error(421, "wrong_recipient"));
         return;
       }
       if (path.equals("/ping")) {

@@ -39,7 +39,7 @@ public final class FakeStore implements AutoCloseable {
     String path = asked.path().replaceAll("\\?.*", "");
     List<Version> versions = keys.computeIfAbsent(path, key -> new ArrayList<>());
     if (asked.method().equals("GET")) return shown(versions);
-    if (!isAsExpected(versions)) return Answer.of(412, "the condition does not hold\n");
+    if (!isAsExpected(versions)) return Answer.error(412, "changed");
     boolean isBlind = asked.context().isEmpty();
     TreeSet<String> seen = new TreeSet<>(List.of(asked.context().split("-")));
     boolean keepsSiblings = path.startsWith("/types/siblings/");

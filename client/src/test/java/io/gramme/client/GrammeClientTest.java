@@ -118,9 +118,9 @@ class GrammeClientTest {
   @Test
   void repeatsBlindWriteThatNodeRejected() {
     ann.answering(
-        Answer.of(503, "overloaded: the replica's write queue is full; try again\n"),
-        Answer.of(503, "not ready: this node is starting; try again\n"),
-        Answer.of(503, "disk error: the replica's disk rejects writes; try again\n"),
+        Answer.error(503, "overloaded"),
+        Answer.error(503, "not_ready"),
+        Answer.error(503, "disk_error"),
         FakeNode.DONE);
     notes(settings(ann)).put("monday", "milk");
     assertThat(ann.asked).hasSize(4);
@@ -257,7 +257,7 @@ class GrammeClientTest {
   void updateReadsAgainAfterTooManySiblings() {
     ann.answering(
         Answer.of(200, "1").with("X-Riak-Vclock", "c1"),
-        Answer.of(409, "the key has 100 siblings\n"),
+        Answer.error(409, "too_many_siblings"),
         Answer.of(200, "5").with("X-Riak-Vclock", "c5"),
         FakeNode.DONE);
     notes(settings(ann)).update("count", "0", n -> String.valueOf(Integer.parseInt(n) + 1));
@@ -275,7 +275,7 @@ class GrammeClientTest {
     ann.answering(Answer.of(404, "Unknown bucket type: ghosts"));
     assertThatExceptionOfType(RefusedRequestException.class).isThrownBy(() -> notes.get("k"));
     assertThatExceptionOfType(RefusedRequestException.class).isThrownBy(() -> notes.delete("k"));
-    ann.answering(Answer.of(409, "many"));
+    ann.answering(Answer.error(409, "too_many_siblings"));
     assertThatExceptionOfType(TooManySiblingsException.class)
         .isThrownBy(() -> notes.put("k", "v", SEEN));
     ann.answering(Answer.of(413, "large"));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class OwnWritesTest {
 
   private static final Answer BREAD = Answer.of(200, "bread");
-  private static final Answer UNSATISFIED = Answer.of(503, "token unsatisfied: try again\n");
+  private static final Answer UNSATISFIED = Answer.error(503, "token_unsatisfied");
   private static final Options OWN = Options.DEFAULTS.readingOwnWrites();
 
   private final FakeNode ann = FakeNode.start();

@@ -113,15 +113,6 @@ class PatchOperationsTest {
     }
   }
 
-  @Test
-  void namesTheUpgradeForNodeOfEarlierVersion() {
-    ann.answering(Answer.of(501, "Not Implemented"));
-    for (ThrowingCallable each : all())
-      assertThatExceptionOfType(UnsupportedRequestException.class)
-          .isThrownBy(each)
-          .withMessageContaining("upgrade all nodes");
-  }
-
   private List<ThrowingCallable> all() {
     return List.of(
         () -> bucket.renew("k"),

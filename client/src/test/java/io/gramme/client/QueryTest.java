@@ -95,13 +95,6 @@ class QueryTest {
   }
 
   @Test
-  void throwsUnsupportedWhenNodeHasNoIndexes() {
-    ann.answering(FakeNode.NOT_FOUND);
-    assertThatExceptionOfType(UnsupportedRequestException.class)
-        .isThrownBy(() -> notes.query(SIZES, 1, ""));
-  }
-
-  @Test
   void addsTermsThatNodeOmits() {
     ann.answering(Answer.of(200, "{\"keys\":[\"a\"]}"));
     assertThat(notes.query(Query.exact("size_int", 7)).toList()).containsExactly(match("7", "a"));

@@ -41,6 +41,12 @@ class ReasonsTest {
   }
 
   @Test
+  void readsNoSentenceOfErrorWithoutReason() {
+    node.answering(Answer.of(404, "not found\n"));
+    assertThatThrownBy(() -> bucket.get("k")).isInstanceOf(RefusedRequestException.class);
+  }
+
+  @Test
   void distinguishesMissingKeyFromMissingType() {
     node.answering(error(404, "not_found", "introuvable"), error(404, "unknown_type", "not found"));
     assertThat(bucket.get("k").isEmpty()).isTrue();
@@ -83,13 +89,6 @@ class ReasonsTest {
         json("{'results':[" + MATCH.formatted("ann") + "]}"), json("{'results':[{'status':204}]}"));
     bucket.with(options).deleteMatching(Query.exact("t_bin", "a"));
     return node.asked.get(node.asked.size() - 1).path();
-  }
-
-  @Test
-  void rejectsResultsOfNodeThatIgnoresOrder() {
-    node.answering(json("{'keys':['a','b']}"));
-    assertThatThrownBy(() -> bucket.query(Query.allKeys().descending()).toList())
-        .isInstanceOf(UnsupportedRequestException.class);
   }
 
   private static Answer json(String text) {

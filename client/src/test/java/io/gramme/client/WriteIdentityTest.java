@@ -15,7 +15,7 @@ class WriteIdentityTest {
   private static final Context READ = new Context("read");
   private static final Answer TIMED_OUT = Answer.of(503, "request timed out\n");
   private static final Answer TOO_EARLY =
-      Answer.of(503, "not ready: the time is too early\n").with("X-Gramme-Write-Time", "42");
+      Answer.error(503, "not_ready").with("X-Gramme-Write-Time", "42");
   private static final String DATE = "Tue, 14 Nov 2023 22:13:20 GMT";
   private static final long DATE_MICROS = 1_700_000_000_000_000L;
 
@@ -40,13 +40,13 @@ class WriteIdentityTest {
 
   @Test
   void repeatsIdentityAfterStoreHasFailed() {
-    put(Answer.of(503, "overloaded: the replica's store failed\n"), FakeNode.DONE);
+    put(Answer.error(503, "overloaded"), FakeNode.DONE);
     assertThat(sent.get(1)).containsExactly(sent.get(0).get(0), sent.get(0).get(1), "repeat");
   }
 
   @Test
   void repeatsIdentityAfterDiskError() {
-    put(Answer.of(503, "disk error: the replica's disk rejects writes\n"), FakeNode.DONE);
+    put(Answer.error(503, "disk_error"), FakeNode.DONE);
     assertThat(sent.get(1)).containsExactly(sent.get(0).get(0), sent.get(0).get(1), "repeat");
   }
 
@@ -56,7 +56,7 @@ class WriteIdentityTest {
     node.answering(
         asked -> {
           sent.add(List.of(node.headers.getFirst("X-Gramme-Write").split(" ")));
-          if (sent.size() == 1) return Answer.of(503, "overloaded: the queue is full\n");
+          if (sent.size() == 1) return Answer.error(503, "overloaded");
           return sent.get(sent.size() - 1).contains("repeat") ? rejected : FakeNode.DONE;
         });
     client.counter(BucketName.of("pages").inType("counters"), "start").increment(1);
@@ -65,7 +65,7 @@ class WriteIdentityTest {
 
   @Test
   void beginsAnewAfterNodeWasNotReady() {
-    put(Answer.of(503, "not ready: starting\n"), FakeNode.DONE);
+    put(Answer.error(503, "not_ready"), FakeNode.DONE);
     assertThat(sent.get(1)).endsWith("first").doesNotContain(sent.get(0).get(1));
   }
 
