@@ -42,7 +42,7 @@ require_plain_cluster() {
   ! is_secure || die "The cluster was started with --secure, and this script uses http. To replace it: scripts/dev-cluster wipe, scripts/dev-cluster start" 2
 }
 
-# Prints HOST:PORT of a node's Protocol Buffers port, or nothing for a node of a released version: pb_address RUN_DIR
+# Prints HOST:PORT of a node's Protocol Buffers port, or nothing if it is not open: pb_address RUN_DIR
 pb_address() { cat "$1/pb-address" 2>/dev/null || true; }
 
 # Sets targets to the running nodes, as HOST:PORT@PID, pb_targets to the same with the ports of Protocol Buffers, and runs

@@ -17,6 +17,13 @@ import picocli.CommandLine;
 /** Runs commands and records their output. */
 public final class CommandRunner {
 
+  /** The response of a member to a ping that names it. */
+  public static final ObjectResponse CONFIRMED = response(200, "OK", "x-gramme-recipient", "/");
+
+  /** The response for a key without a value. */
+  public static final ObjectResponse ABSENT =
+      response(404, "not found\n", "x-gramme-reason", "not_found");
+
   public final RecordedNodes nodes = new RecordedNodes();
   public final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   final StringWriter err = new StringWriter();

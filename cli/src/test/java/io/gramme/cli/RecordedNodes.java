@@ -11,10 +11,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 
 /** Nodes with prepared responses. They record all requests. */
 public final class RecordedNodes implements NodeClient {
@@ -22,6 +24,7 @@ public final class RecordedNodes implements NodeClient {
   private final List<String> requests = new ArrayList<>();
   private final Map<String, Queue<ObjectResponse>> later = new HashMap<>();
   private final Map<String, ObjectResponse> objects = new HashMap<>();
+  private final Set<String> strangers = new HashSet<>();
   private ConnectionOptions options = ConnectionOptions.NONE;
   private Optional<ObjectResponse> defaultResponse = Optional.empty();
 
@@ -46,11 +49,9 @@ public final class RecordedNodes implements NodeClient {
         "[{\"id\":\"n1\",\"http\":\"h1:8098\"},{\"id\":\"n2\",\"http\":\"h2:1\"}]");
   }
 
-  /** Lets these nodes describe themselves as members of one Pekko cluster. */
-  public RecordedNodes connect(String... addresses) {
-    for (String each : addresses)
-      respond("GET " + each + "/internal/self", 200, "{\"cluster_id\":\"" + addresses[0] + "\"}");
-    return this;
+  /** Lets an address lead to a node of another ring. */
+  public void moveToOtherRing(String address) {
+    strangers.add(address);
   }
 
   /** Returns the requests as {@code METHOD host:port/path body}. */
@@ -80,6 +81,8 @@ public final class RecordedNodes implements NodeClient {
   @Override
   public ObjectResponse exchange(String node, ObjectRequest request)
       throws NodeUnreachableException {
+    if (request.path().equals("/ping"))
+      return strangers.contains(node) ? CommandRunner.response(421, "") : CommandRunner.CONFIRMED;
     StringBuilder line = new StringBuilder(request.method() + " " + node + request.path());
     request
         .headers()

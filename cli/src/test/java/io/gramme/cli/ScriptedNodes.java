@@ -81,6 +81,7 @@ public final class ScriptedNodes implements NodeClient {
   @Override
   public synchronized ObjectResponse exchange(String node, ObjectRequest request)
       throws NodeUnreachableException {
+    if (request.path().equals("/ping")) return CommandRunner.CONFIRMED;
     if (request.path().equals("/admin/ring"))
       return CommandRunner.response(
           200, "{\"nodes\":[{\"http\":\"h1:8098\"},{\"http\":\"h2:1\"}]}");

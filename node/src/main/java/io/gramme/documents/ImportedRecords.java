@@ -8,9 +8,9 @@ import java.util.Optional;
  *
  * @param done a sentence for operators
  * @param pendingRepair the members that lack replicas until a range repair
- * @param start names the data directory and the start of the node; earlier versions do not send it
+ * @param start names the data directory and the start of the node
  * @param directories the ids of the data directories of all members; only for a batch without
- *     records, and not from earlier versions
+ *     records
  */
 public record ImportedRecords(
     String done,

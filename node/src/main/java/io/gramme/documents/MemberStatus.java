@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param version the version of its program; empty if it is unknown
  * @param remark a sentence for operators; usually empty
  * @param address the address of its actors; empty if it is unknown
- * @param recipient the text of its {@link Recipient}; earlier versions omit it
+ * @param recipient the text of its {@link Recipient}; absent if its address is unknown
  */
 public record MemberStatus(
     String id,

@@ -44,7 +44,7 @@ public record RingStatus(
    * @param capacity in percent of a normal member
    * @param http its address; empty if it is unknown
    * @param ideal the number of partitions that its capacity calls for
-   * @param recipient the text of its {@link Recipient}; earlier versions omit it
+   * @param recipient the text of its {@link Recipient}; absent if its address is unknown
    */
   public record Share(
       String id,

@@ -132,10 +132,6 @@ public final class BackupCommand implements RingBackup.Listener {
     NodeResponse.Exit exit = NodeResponse.Exit.DONE;
     for (RingBackup.Pruning each : prunings) {
       if (each.failure().isPresent()) exit = fail(each.failure().get());
-      else if (each.isUnknown())
-        warn(
-            each.backup().member()
-                + " has an earlier version, and keeps its old backups until its upgrade.");
       else
         ((ObjectNode) each.backup().response().tree())
             .set("pruned", each.response().tree().get("pruned"));

@@ -21,7 +21,6 @@ import io.gramme.service.backup.files.BackupSelection;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -154,12 +153,11 @@ final class DeleteChecks {
   }
 
   private boolean tryToRead(Bucket bucket) {
-    Optional<String> obstacle = records.obstacleToRead(bucket);
-    if (obstacle.isEmpty()) return true;
+    if (records.mayRead(bucket)) return true;
     if (!hasWarnedOfReads)
       warnings.accept(
-          "the command cannot check whether tombstones of the ring hide values of the %s, and perhaps of others: %s."
-              .formatted(RingProperties.nameOf(Scope.of(bucket)), obstacle.get()));
+          "the command cannot check whether tombstones of the ring hide values of the %s, and perhaps of others: the user lacks the permission get."
+              .formatted(RingProperties.nameOf(Scope.of(bucket))));
     hasWarnedOfReads = true;
     return false;
   }

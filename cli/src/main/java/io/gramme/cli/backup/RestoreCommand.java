@@ -310,7 +310,7 @@ public final class RestoreCommand {
     RingRetries retries = new RingRetries(console);
     RecordSender sender = new RecordSender(session.node(), session.client(), retries);
     sender.begin();
-    RingProperties ring = new RingProperties(session, sender.isEarlierVersion());
+    RingProperties ring = new RingProperties(session);
     DeleteChecks deletes =
         new DeleteChecks(ring, new RingRecords(session, retries), has(FORCE), this::warn);
     deletes.requireOtherRing(selection, sender);

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import org.apache.hc.core5.http.HttpStatus;
 
 /**
  * The checks of other members for {@code gramme doctor}: whether they respond, whether they reach
@@ -106,8 +105,7 @@ record MemberChecks(NodeSession session, LongSupplier clock) {
       if (!self.isEmpty())
         for (MemberStatus each : members(other))
           if (each.id().equals(self)) all.add(reachability(address, each));
-      if (!listeners.ports().isEmpty())
-        connectBack(member.session(), listeners).ifPresent(all::add);
+      if (!listeners.ports().isEmpty()) all.add(connectBack(member.session(), listeners));
       return all;
     } catch (NodeUnreachableException e) {
       return List.of(
@@ -118,28 +116,24 @@ record MemberChecks(NodeSession session, LongSupplier clock) {
     }
   }
 
-  /** Returns empty if the member has an earlier version, which cannot check ports. */
-  private Optional<Diagnosis> connectBack(NodeSession other, PortListeners listeners)
+  private Diagnosis connectBack(NodeSession other, PortListeners listeners)
       throws NodeUnreachableException {
     NodeResponse response = other.get("/admin/connect-back?" + listeners.query());
-    if (response.status() == HttpStatus.SC_NOT_FOUND) return Optional.empty();
     Optional<ReachedPorts> ports = Documents.tryRead(response.tree(), ReachedPorts.class);
     if (!response.isDone() || ports.isEmpty())
-      return Optional.of(
-          Diagnosis.good(
-              PORTS, other.node() + " has not checked them: " + response.reasons().get(0)));
+      return Diagnosis.good(
+          PORTS, other.node() + " has not checked them: " + response.reasons().get(0));
     List<Integer> missing = new ArrayList<>(listeners.ports());
     missing.removeAll(ports.get().reached());
     String host = ports.get().address();
-    return Optional.of(
-        Diagnosis.of(
-            PORTS,
-            other.node()
-                + (missing.isEmpty()
-                    ? " reaches them at " + host
-                    : " does not reach " + host + " at " + missing.get(0) + others(missing)),
-            !missing.isEmpty(),
-            OPEN_PORTS));
+    return Diagnosis.of(
+        PORTS,
+        other.node()
+            + (missing.isEmpty()
+                ? " reaches them at " + host
+                : " does not reach " + host + " at " + missing.get(0) + others(missing)),
+        !missing.isEmpty(),
+        OPEN_PORTS);
   }
 
   private static String others(List<Integer> ports) {

@@ -42,7 +42,7 @@ record ProtobufChecks(PbSettings settings) {
             OTHER_PORT + ", then restart the node.");
   }
 
-  /** Empty if the node does not respond, or has an earlier version. */
+  /** Empty if the node does not respond, or rejects the request. */
   private static Optional<Integer> openedPort(NodeSession node) {
     try {
       return Documents.tryRead(node.brief().get("/internal/self").tree(), NodeSelf.class)

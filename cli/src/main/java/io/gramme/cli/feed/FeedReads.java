@@ -2,7 +2,6 @@ package io.gramme.cli.feed;
 
 import io.gramme.cli.keys.QueryResults;
 import io.gramme.cli.session.FailoverSession;
-import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.ObjectPath;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
@@ -60,8 +59,6 @@ final class FeedReads {
   }
 
   private FeedPage page(ObjectResponse response) {
-    if (response.isNotFound())
-      throw new StoppedException(Exit.REFUSED, "The version of the node has no change feeds.");
     if (!response.isDone())
       throw StoppedException.of("The feed of " + bucket + " cannot be read", response.refusal());
     return FeedPage.parse(response.text());

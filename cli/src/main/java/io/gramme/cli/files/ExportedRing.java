@@ -72,16 +72,14 @@ final class ExportedRing implements ExportSource {
       response = NodeResponse.failed(e);
     }
     JsonNode all = response.tree().path("types");
-    if (!all.path(0).has("buckets"))
+    if (!response.isDone())
       session
           .console()
           .errorLine(
               "Warning: the export lacks "
                   + (hasNamedBuckets ? "" : "the properties of buckets without keys, and ")
                   + "own properties of a bucket that equal those of its type, because the node does not list them: "
-                  + (response.isDone()
-                      ? "it has an earlier version"
-                      : String.join("; ", response.reasons())));
+                  + String.join("; ", response.reasons()));
     Map<Bucket, Set<String>> names = new HashMap<>();
     for (JsonNode type : all) {
       String name = type.path("name").asText();

@@ -62,7 +62,7 @@ final class Copy implements Mode {
     this.sender = sender;
     this.ring = StoredRing.of(session);
     this.records = records;
-    this.properties = new RingProperties(session, false);
+    this.properties = new RingProperties(session);
     this.state = state;
     this.claims = state.claims();
     this.checkpoints = checkpoints;

@@ -84,10 +84,6 @@ public final class Import {
   private void copy() throws IOException {
     RecordSender sender = new RecordSender(session.node(), session.client(), retries);
     sender.begin();
-    if (sender.isEarlierVersion())
-      throw new StoppedException(
-          Exit.REFUSED,
-          "The node at " + session.node() + " has an earlier version. Upgrade the ring first.");
     try (StateDirectory state = StateDirectory.open(options.state());
         Source source = sources.apply(state.path());
         Checkpoints checkpoints = new Checkpoints(state)) {

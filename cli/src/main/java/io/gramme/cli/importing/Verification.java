@@ -31,7 +31,7 @@ final class Verification implements Mode {
   Verification(Source source, NodeSession session, RingRecords records, Report report) {
     this.source = source;
     this.records = records;
-    this.properties = new RingProperties(session, true);
+    this.properties = RingProperties.readingAsClient(session);
     this.report = report;
   }
 

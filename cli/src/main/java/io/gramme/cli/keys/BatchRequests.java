@@ -3,7 +3,6 @@ package io.gramme.cli.keys;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.session.FailoverSession;
-import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.ObjectPath;
 import io.gramme.cli.session.ObjectRequest;
@@ -44,9 +43,6 @@ record BatchRequests(FailoverSession ring, ObjectPath bucket, String parameters)
                         + FailoverSession.TIMEOUT.toMillis())
                 .with("Content-Type", "application/json")
                 .with(body.toString().getBytes(StandardCharsets.UTF_8)));
-    if (response.isNotFound())
-      throw new StoppedException(
-          Exit.REFUSED, "The version of the node has no batches. Upgrade it.");
     List<ObjectNode> results =
         RawPage.parse(response.text(), "results")
             .map(RawPage::items)

@@ -1,7 +1,6 @@
 package io.gramme.cli.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.NodeSession;
@@ -10,9 +9,7 @@ import io.gramme.cli.session.ObjectPath;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
 import io.gramme.cli.session.StoppedException;
-import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.model.Deadline;
-import io.gramme.documents.ErrorReason;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,9 +45,6 @@ public record BucketIndexes(NodeSession session, ObjectPath bucket) {
 
   private ObjectResponse read() throws NodeUnreachableException {
     ObjectResponse response = session.exchange(ObjectRequest.of("GET", bucket.declarationsPath()));
-    if (response.isNotFound())
-      throw new StoppedException(
-          Exit.REFUSED, "The version of the node has no indexes on fields. Upgrade it.");
     if (!response.isDone())
       throw StoppedException.of("The indexes of " + bucket + " cannot be read", response.refusal());
     return response;
@@ -64,17 +58,16 @@ public record BucketIndexes(NodeSession session, ObjectPath bucket) {
    */
   public List<String> add(Map<String, String> fields, Deadline deadline)
       throws NodeUnreachableException {
-    Map<String, String> all = fieldsIn(list());
+    Map<String, String> declared = fieldsIn(list());
     for (var each : fields.entrySet())
-      if (!each.getValue().equals(all.put(each.getKey(), each.getValue())))
+      if (!each.getValue().equals(declared.get(each.getKey())))
         change(
             request("PUT", each.getKey())
                 .with("Content-Type", "application/json")
                 .with(
                     NodeSession.document("field", each.getValue())
                         .toString()
-                        .getBytes(StandardCharsets.UTF_8)),
-            all);
+                        .getBytes(StandardCharsets.UTF_8)));
     List<String> sentences = new ArrayList<>();
     for (var each : new TreeMap<>(fields).entrySet())
       sentences.add(new BuildWait(this, each.getKey(), each.getValue()).run(deadline));
@@ -83,13 +76,12 @@ public record BucketIndexes(NodeSession session, ObjectPath bucket) {
 
   void remove(String name) throws NodeUnreachableException {
     ObjectResponse listed = read();
-    Map<String, String> all = fieldsIn(NodeResponse.of(listed).tree());
-    if (all.remove(name) == null) {
+    if (!fieldsIn(NodeResponse.of(listed).tree()).containsKey(name)) {
       printWarnings(listed);
       throw new StoppedException(
           Exit.REFUSED, "The bucket " + bucket + " declares no index " + name + ".");
     }
-    change(request("DELETE", name), all);
+    change(request("DELETE", name));
   }
 
   /** The ids in a list of members, with commas between them. */
@@ -109,20 +101,11 @@ public record BucketIndexes(NodeSession session, ObjectPath bucket) {
         method, bucket.declarationsPath() + "/" + ObjectPath.encoded(index, false));
   }
 
-  /**
-   * @param all the declarations afterwards, which a node of 0.3.0 needs
-   */
-  private void change(ObjectRequest ofOne, Map<String, String> all)
-      throws NodeUnreachableException {
-    ObjectResponse changed = session.exchange(ofOne);
-    printWarnings(changed);
-    NodeResponse response = NodeResponse.of(changed);
-    if (response.reason() == ErrorReason.UNKNOWN_ROUTE) {
-      ObjectNode body = NodeSession.document();
-      all.forEach(body.putObject("props").putObject(BucketProperties.INDEXES)::put);
-      response = session.put(bucket.propertiesPath(), body);
-    }
+  private void change(ObjectRequest request) throws NodeUnreachableException {
+    ObjectResponse response = session.exchange(request);
+    printWarnings(response);
     if (!response.isDone())
-      throw StoppedException.of("The indexes of " + bucket + " cannot be changed", response);
+      throw StoppedException.of(
+          "The indexes of " + bucket + " cannot be changed", NodeResponse.of(response));
   }
 }

@@ -70,7 +70,7 @@ record KeyWatch(
     return response.isDone() || response.status() == HttpStatus.SC_MULTIPLE_CHOICES;
   }
 
-  /** Earlier versions return a data type without a tag. */
+  /** A proxy can remove the tag, for example when it compresses the value. */
   private static boolean isSame(ObjectResponse one, ObjectResponse other) {
     if (!hasValue(one) || !hasValue(other)) return hasValue(one) == hasValue(other);
     return one.header("etag").equals(other.header("etag"))

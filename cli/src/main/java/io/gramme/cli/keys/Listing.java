@@ -133,8 +133,7 @@ final class Listing {
   /** Returns a failure after the first page as a response, so that the JSON document is closed. */
   private NodeResponse get(String path) throws NodeUnreachableException {
     try {
-      return NodeResponse.of(
-          QueryResults.inOrder(path, session.exchange(ObjectRequest.of("GET", path))));
+      return NodeResponse.of(session.exchange(ObjectRequest.of("GET", path)));
     } catch (NodeUnreachableException e) {
       if (hasPages) return NodeResponse.failed(e);
       throw e;

@@ -156,14 +156,8 @@ public final class PatchCommands {
 
   private static NodeResponse failure(ObjectResponse response, ParsedArguments parsed) {
     ObjectPath key = KeyCommands.objectPath(parsed);
-    return switch (response.status()) {
-      case HttpStatus.SC_NOT_FOUND -> KeyCommands.notFound(response, key);
-      case HttpStatus.SC_NOT_IMPLEMENTED ->
-          NodeResponse.text(
-              response.status(),
-              "The node has version 0.3.0 or earlier, without renewals, merge patches and"
-                  + " increments. Upgrade all nodes. Nothing was changed.");
-      default -> new WriteResult(key, response).failure();
-    };
+    return response.status() == HttpStatus.SC_NOT_FOUND
+        ? KeyCommands.notFound(response, key)
+        : new WriteResult(key, response).failure();
   }
 }

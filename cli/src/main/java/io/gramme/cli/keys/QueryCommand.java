@@ -13,7 +13,6 @@ import io.gramme.core.codec.PercentCode;
 import io.gramme.core.index.IndexName;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Excerpt;
-import io.gramme.documents.ErrorReason;
 import java.util.List;
 
 /** The command that finds keys by an index. */
@@ -63,9 +62,7 @@ public final class QueryCommand {
     Listing listing = new Listing(session, parsed, source(parsed));
     NodeResponse response = listing.print();
     if (response.isDone() && listing.isEmpty()) explainEmptyResult(session, parsed);
-    if (response.reason() != ErrorReason.NOT_FOUND) return response;
-    String reason = "The node at " + session.node() + " has no indexes. Upgrade it.";
-    return new NodeResponse(response.status(), response.tree(), reason);
+    return response;
   }
 
   private static NodeResponse count(NodeSession session, ParsedArguments parsed) {
@@ -124,7 +121,7 @@ public final class QueryCommand {
   private static String order(ParsedArguments parsed) {
     return switch (parsed.option(ORDER.name()).orElse("asc")) {
       case "asc" -> "";
-      case "desc" -> QueryResults.DESCENDING;
+      case "desc" -> "&order=desc";
       default -> throw new IllegalArgumentException("--order is asc or desc");
     };
   }

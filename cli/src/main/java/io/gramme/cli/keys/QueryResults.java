@@ -20,8 +20,6 @@ import java.util.Optional;
  */
 public final class QueryResults {
 
-  static final String DESCENDING = "&order=desc";
-
   private static final int VALUES_PER_PAGE = 1_000;
   private static final int COUNTED_PER_PAGE = 10_000;
 
@@ -48,7 +46,7 @@ public final class QueryResults {
   public List<ObjectNode> nextValues(long limit) {
     RawPage page =
         RawPage.parse(next("values", Math.min(limit, VALUES_PER_PAGE)).text(), "results")
-            .orElseThrow(this::earlierVersion);
+            .orElseThrow(this::malformed);
     advance(page.rest());
     return page.items();
   }
@@ -61,7 +59,7 @@ public final class QueryResults {
         meter.count("counting", count, "keys");
         JsonNode page =
             NodeResponse.of(next("count", Math.min(limit - count, COUNTED_PER_PAGE))).tree();
-        if (!page.has("count")) throw earlierVersion();
+        if (!page.has("count")) throw malformed();
         count += page.path("count").asLong();
         advance(page);
       }
@@ -89,16 +87,6 @@ public final class QueryResults {
                     + FailoverSession.TIMEOUT.toMillis()
                     + from));
     if (!response.isDone()) throw StoppedException.of(failure, response.refusal());
-    return inOrder(path, response);
-  }
-
-  /** Returns the response to a query, unless its node has ignored the order. */
-  static ObjectResponse inOrder(String path, ObjectResponse response) {
-    if (response.isDone()
-        && path.contains(DESCENDING)
-        && response.header("x-gramme-order").isEmpty())
-      throw new StoppedException(
-          Exit.REFUSED, "The version of the node has no queries in descending order. Upgrade it.");
     return response;
   }
 
@@ -106,9 +94,7 @@ public final class QueryResults {
     continuation = Optional.of(page.path("continuation").asText("")).filter(it -> !it.isEmpty());
   }
 
-  private StoppedException earlierVersion() {
-    return new StoppedException(
-        Exit.REFUSED,
-        failure + ": the version of the node has no queries with values or counts. Upgrade it.");
+  private StoppedException malformed() {
+    return new StoppedException(Exit.REFUSED, failure + ": the response is no page of results.");
   }
 }

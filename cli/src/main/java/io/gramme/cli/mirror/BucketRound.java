@@ -161,7 +161,7 @@ final class BucketRound {
   }
 
   private BucketProperties propertiesAtTarget() {
-    return new RingProperties(link.target().session(), false)
+    return new RingProperties(link.target().session())
         .read(Scope.of(bucket))
         .orElseThrow(
             () ->

@@ -95,8 +95,7 @@ record MirrorKeys(List<MirrorRecord> records, Set<String> ended, RecordPage page
    */
   static void store(NodeSession target, FollowingCopy run, Content content) {
     Key key = keyOf(MirrorRecord.idOf(run.writer()));
-    BucketProperties properties =
-        new RingProperties(target, false).read(Scope.of(BUCKET)).orElseThrow();
+    BucketProperties properties = new RingProperties(target).read(Scope.of(BUCKET)).orElseThrow();
     for (Outcome outcome :
         run.copy(List.of(Item.Entry.of("", key, content)), properties, ExistingKeys.REWRITE))
       if (outcome.kind().isProblem())

@@ -220,7 +220,7 @@ final class Round {
   }
 
   private boolean hasKeysAtTarget(Bucket bucket) {
-    return new RingProperties(link.target().session(), false).hasKeys(Scope.of(bucket));
+    return new RingProperties(link.target().session()).hasKeys(Scope.of(bucket));
   }
 
   /**

@@ -78,9 +78,8 @@ public record DeletedKeys(Function<ObjectRequest, ObjectResponse> ring, ObjectPa
   }
 
   private Range rangeOf(ObjectResponse response) {
-    // Only a node that cannot confirm, because it has an earlier version, returns these.
-    if (response.status() == HttpStatus.SC_CONFLICT || response.status() == HttpStatus.SC_NOT_FOUND)
-      return new Range(0, List.of(), Blob.EMPTY);
+    // A node of 0.6.0 cannot confirm. It treats the request as a read, which can return this.
+    if (response.status() == HttpStatus.SC_CONFLICT) return new Range(0, List.of(), Blob.EMPTY);
     String failure = "The deletes in the bucket " + bucket + " cannot be confirmed";
     if (!response.isDone()) throw StoppedException.of(failure, response.refusal());
     try {

@@ -49,7 +49,7 @@ public final class RecordSender {
   private final RingRetries retries;
   private final SortedSet<String> pendingRepair = new ConcurrentSkipListSet<>();
 
-  /** Empty until the first response, and for nodes of earlier versions. */
+  /** Empty until the first response. */
   private volatile String start = "";
 
   private volatile List<String> directories = List.of();
@@ -93,7 +93,7 @@ public final class RecordSender {
 
   /**
    * The same for records that are no part of a backup. A large batch has one attempt. If that
-   * fails, its records follow in small batches, which a slow ring and earlier versions accept.
+   * fails, its records follow in small batches, which a slow ring accepts.
    */
   public boolean send(RecordBatch batch) {
     if (batch.items().size() > RecordBatch.SLICE_ITEMS) {
@@ -173,22 +173,14 @@ public final class RecordSender {
     return Optional.of(result);
   }
 
-  /** Returns whether the node has an earlier version. Call {@link #begin} first. */
-  public boolean isEarlierVersion() {
-    return start.isEmpty();
-  }
-
   /** Returns the id of the node's data directory. Call {@link #begin} first. */
   public String directory() {
     return start.substring(0, Math.max(0, start.lastIndexOf('.')));
   }
 
-  /**
-   * Returns whether a member of the ring has this data directory. A node up to 0.3.0 names only its
-   * own. Call {@link #begin} first.
-   */
+  /** Returns whether a member of the ring has this data directory. Call {@link #begin} first. */
   public boolean hasMemberWith(String directory) {
-    return directories.contains(directory) || directory().equals(directory);
+    return directories.contains(directory);
   }
 
   /** Returns the data directories of the members. Call {@link #begin} first. */

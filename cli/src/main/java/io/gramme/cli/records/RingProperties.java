@@ -20,7 +20,6 @@ import io.gramme.core.model.Excerpt;
 import io.gramme.documents.Documents;
 import io.gramme.documents.KeyPresence;
 import java.util.Base64;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,26 +31,27 @@ import org.apache.hc.core5.http.HttpStatus;
  * StoppedException} if its request fails.
  *
  * <p>The routes below {@code /admin/restore} need only the permission {@code operate}, like the
- * records. A node of an earlier version has only the routes of clients.
+ * records.
  *
  * @param session the node of the ring
- * @param usesClientRoutes whether the requests are those of clients, with their permissions
+ * @param readsAsClient whether {@link #read} uses the route of clients, with their permissions
  * @param shownWarnings the warnings of the node that are printed already
  */
 public record RingProperties(
-    NodeSession session, boolean usesClientRoutes, Set<String> shownWarnings) {
+    NodeSession session, boolean readsAsClient, Set<String> shownWarnings) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** The document of properties. */
   private record Properties(Map<String, Object> props) {}
 
-  /** A page of a list of buckets or of keys. */
-  private record Page(
-      List<String> buckets, List<String> keys, boolean isComplete, Optional<String> continuation) {}
+  public RingProperties(NodeSession session) {
+    this(session, false, ConcurrentHashMap.newKeySet());
+  }
 
-  public RingProperties(NodeSession session, boolean usesClientRoutes) {
-    this(session, usesClientRoutes, ConcurrentHashMap.newKeySet());
+  /** For a command that only reads, and whose user need not have the permission {@code operate}. */
+  public static RingProperties readingAsClient(NodeSession session) {
+    return new RingProperties(session, true, ConcurrentHashMap.newKeySet());
   }
 
   /** Returns the name of a type or bucket for messages. */
@@ -66,7 +66,8 @@ public record RingProperties(
    * node that may have missed changes.
    */
   public Optional<BucketProperties> read(Scope scope) {
-    NodeResponse response = get(propertiesPath(scope));
+    NodeResponse response =
+        get(readsAsClient ? path(scope).propertiesPath() : propertiesPath(scope));
     if (response.status() == HttpStatus.SC_NOT_FOUND) return Optional.empty();
     JsonNode tree = done("read the " + nameOf(scope), response);
     return Optional.of(
@@ -76,30 +77,12 @@ public record RingProperties(
   /** Returns whether a quorum finds a key in a type that exists, or in one of its buckets. */
   public boolean hasKeys(Scope scope) {
     String what = "list the " + nameOf(scope) + " before it writes there";
-    if (usesClientRoutes) return listsKeys(scope, what);
     JsonNode tree = done(what, get("/admin/restore/keys" + query(scope)));
     return Documents.read(tree, KeyPresence.class).hasKeys();
   }
 
-  private boolean listsKeys(Scope scope, String what) {
-    String path =
-        (scope.isType() ? path(scope).bucketsPath() : path(scope).keysPath())
-            + "?quorum=true&max=1";
-    Page page = Documents.read(done(what, get(path)), Page.class);
-    while (page.buckets().isEmpty() && page.keys().isEmpty()) {
-      if (!page.isComplete())
-        throw new StoppedException(
-            NodeResponse.Exit.UNREACHABLE, cannot(what) + ": " + KeyPresence.UNKNOWN);
-      if (page.continuation().isEmpty()) return false;
-      String continuation = PercentCode.encode(Blob.utf8(page.continuation().get()));
-      page = Documents.read(done(what, get(path + "&continuation=" + continuation)), Page.class);
-    }
-    return true;
-  }
-
   public void create(Scope type, Map<String, Object> values) {
-    String path = usesClientRoutes ? "/types/" + path(type).type() : propertiesPath(type);
-    done("create the " + nameOf(type), send("POST", path, values));
+    done("create the " + nameOf(type), send("POST", propertiesPath(type), values));
   }
 
   public void change(Scope scope, Map<String, Object> values) {
@@ -129,10 +112,8 @@ public record RingProperties(
             .with(Blob.utf8(body).bytes()));
   }
 
-  private String propertiesPath(Scope scope) {
-    return usesClientRoutes
-        ? path(scope).propertiesPath()
-        : "/admin/restore/properties" + query(scope);
+  private static String propertiesPath(Scope scope) {
+    return "/admin/restore/properties" + query(scope);
   }
 
   private static String query(Scope scope) {

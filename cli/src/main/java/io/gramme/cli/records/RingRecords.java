@@ -61,9 +61,6 @@ public final class RingRecords {
   private final RingRetries retries;
   private final BatchSize batchSize = new BatchSize(System::nanoTime);
 
-  /** False once the node has rejected a large request, as versions up to 0.4.0 do. */
-  private volatile boolean readsMany = true;
-
   /** For a command that sends no other requests that wait. */
   public RingRecords(NodeSession session) {
     this(session, new RingRetries(session.console()));
@@ -218,7 +215,7 @@ public final class RingRecords {
   }
 
   private RecordPage read(Bucket bucket, List<Key> keys, boolean confirms) {
-    if (keys.size() > RecordBatch.SLICE_ITEMS && readsMany) {
+    if (keys.size() > RecordBatch.SLICE_ITEMS) {
       List<Key> many = fitting(keys, RecordBatch.MAX_ITEMS, MAX_POSTED_NAME_BYTES);
       ObjectResponse response =
           exchange(
@@ -226,7 +223,6 @@ public final class RingRecords {
                   .with("Content-Type", "application/octet-stream")
                   .with(RecordPage.request(many)));
       if (response.isDone()) return pageOf(response.body(), Scope.of(bucket), many);
-      readsMany = response.status() >= HttpStatus.SC_SERVER_ERROR;
     }
     List<Key> few = fitting(keys, RecordBatch.SLICE_ITEMS, MAX_NAME_BYTES);
     Scope scope = Scope.of(bucket);
@@ -245,18 +241,10 @@ public final class RingRecords {
     }
   }
 
-  /**
-   * The reason why the node never lets this user {@link #read} a bucket: a missing permission, or a
-   * version without that route. Empty if it does.
-   */
-  public Optional<String> obstacleToRead(Bucket bucket) {
-    ObjectResponse response = send(recordsPath(bucket, List.of()));
-    return switch (response.status()) {
-      case HttpStatus.SC_UNAUTHORIZED, HttpStatus.SC_FORBIDDEN ->
-          Optional.of("the user lacks the permission get");
-      case HttpStatus.SC_NOT_FOUND -> Optional.of("the node has an earlier version");
-      default -> Optional.empty();
-    };
+  /** Whether the user has the permission to {@link #read} a bucket. */
+  public boolean mayRead(Bucket bucket) {
+    int status = send(recordsPath(bucket, List.of())).status();
+    return status != HttpStatus.SC_UNAUTHORIZED && status != HttpStatus.SC_FORBIDDEN;
   }
 
   private static String recordsPath(Bucket bucket, List<Key> keys) {

@@ -11,19 +11,14 @@ import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
-import io.gramme.cli.session.RingBoundary;
 import io.gramme.cli.session.WatchLoop;
 import io.gramme.documents.Documents;
-import io.gramme.documents.HintStatus;
 import io.gramme.documents.overview.ClusterOverview;
-import io.gramme.documents.overview.IndexBuild;
-import io.gramme.documents.overview.MemberOverview;
 import io.gramme.documents.overview.Problem;
 import io.gramme.documents.overview.StopVerdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.apache.hc.core5.http.HttpStatus;
 
 /** The commands that use the state of all members. */
 public final class OverviewCommands {
@@ -86,7 +81,7 @@ public final class OverviewCommands {
 
   private static NodeResponse status(NodeSession session, ParsedArguments parsed)
       throws NodeUnreachableException {
-    if (parsed.has(CLUSTER.name())) return overview(session.brief());
+    if (parsed.has(CLUSTER.name())) return session.brief().get(OVERVIEW);
     if (parsed.isWatching()) throw new IllegalArgumentException("--watch needs --cluster");
     NodeResponse response = StatusCommands.status(session.brief());
     if (!response.isDone()) return response;
@@ -106,31 +101,14 @@ public final class OverviewCommands {
     }
   }
 
-  private static NodeResponse overview(NodeSession session) throws NodeUnreachableException {
-    NodeResponse response = session.get(OVERVIEW);
-    return response.status() == HttpStatus.SC_NOT_FOUND
-        ? NodeResponse.text(
-            HttpStatus.SC_CONFLICT,
-            "The node at "
-                + session.node()
-                + " has an earlier version, which does not know the other members. Use --node with"
-                + " an upgraded member.")
-        : response;
-  }
-
-  /** Members of an earlier version send no report, so this command asks them for their hints. */
-  static NodeResponse upgradeCheck(NodeSession session, boolean acceptsFailures, boolean staysOpen)
+  private static NodeResponse upgradeCheck(
+      NodeSession session, boolean acceptsFailures, boolean staysOpen)
       throws NodeUnreachableException {
-    NodeResponse response = overview(session);
+    NodeResponse response = session.get(OVERVIEW);
     if (!response.isDone()) return response;
     ClusterOverview overview = Documents.read(response.tree(), ClusterOverview.class);
     StopVerdict verdict = overview.stopCheck();
     if (acceptsFailures) verdict = verdict.acceptingFailures();
-    verdict = withBuilds(verdict, overview);
-    RingBoundary ring = RingBoundary.of(session, response.tree().path("members"));
-    for (MemberOverview member : overview.members())
-      if (member.isUpWithoutReport() && !hasNoHints(new NodeSession(ring, member.http())))
-        verdict = verdict.withReason(member.id() + " stores hints, or does not show them.");
     if (!staysOpen)
       verdict =
           new OpenRingCheck(session, overview)
@@ -138,29 +116,6 @@ public final class OverviewCommands {
               .map(verdict::withReason)
               .orElse(verdict);
     return NodeResponse.of(Documents.tree(verdict)).with("node", overview.asked());
-  }
-
-  /** The check of version 0.2 omits builds, and each upgraded member begins with one. */
-  private static StopVerdict withBuilds(StopVerdict ofNode, ClusterOverview overview) {
-    StopVerdict verdict = ofNode;
-    for (MemberOverview member : overview.members()) {
-      if (member.figures().indexBuild().isEmpty() || member.id().equals(overview.asked())) continue;
-      String reason = IndexBuild.reasonAgainstStop(member.id());
-      if (!verdict.reasons().contains(reason)) verdict = verdict.withReason(reason);
-    }
-    return verdict;
-  }
-
-  private static boolean hasNoHints(NodeSession member) {
-    try {
-      NodeResponse hints = member.get("/admin/hints");
-      return hints.isDone()
-          && Documents.tryRead(hints.tree(), HintStatus.class)
-              .filter(it -> it.hints() == 0)
-              .isPresent();
-    } catch (NodeUnreachableException e) {
-      return false;
-    }
   }
 
   /** Formats one node, or all members. */

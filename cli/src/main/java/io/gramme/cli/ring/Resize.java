@@ -314,10 +314,7 @@ final class Resize {
 
   /** A replica that enrols and a new one would leave their partition without a majority. */
   private static boolean lacksVotes(NodeSession node) throws NodeUnreachableException {
-    NodeResponse overview = node.get("/admin/overview");
-    // The first release has neither an overview nor consistent types.
-    return overview.status() != HttpStatus.SC_NOT_FOUND
-        && success(node, overview).at("/ring/missing_votes").asInt() > 0;
+    return success(node, node.get("/admin/overview")).at("/ring/missing_votes").asInt() > 0;
   }
 
   private static Wait after(NodeSession node, NodeResponse response, String progress)

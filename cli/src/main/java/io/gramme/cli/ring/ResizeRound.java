@@ -9,7 +9,6 @@ import io.gramme.cli.ring.ResizeStep.Renew;
 import io.gramme.cli.ring.ResizeStep.StageJoin;
 import io.gramme.cli.ring.ResizeStep.StageLeave;
 import io.gramme.cli.ring.ResizeStep.Wait;
-import io.gramme.cli.session.ReleasedSentences;
 import io.gramme.documents.MemberStatus;
 import io.gramme.documents.NodeSelf;
 import io.gramme.documents.RingStatus;
@@ -29,7 +28,7 @@ import java.util.stream.Stream;
  */
 record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsFewerReplicas) {
 
-  /** Earlier versions do not show their setting. */
+  /** A node names its own setting only while its ring state is blank. */
   private static final int DEFAULT_REPLICAS = 3;
 
   /** Sorts n10 after n9. */
@@ -230,7 +229,7 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
   }
 
   private static boolean is(StagedList.Change change, String kind, String node) {
-    return change.node().equals(node) && ReleasedSentences.kindOf(change).equals(kind);
+    return change.node().equals(node) && change.kind().equals(kind);
   }
 
   private static List<String> textsOf(StagedList staged) {

@@ -8,7 +8,6 @@ import io.gramme.documents.MemberStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.apache.hc.core5.http.HttpStatus;
 
 /**
  * Decides whether an update may begin that restarts the listed nodes in turn, the last one first.
@@ -40,11 +39,7 @@ record UpdateCheck(
     NodeSession node = nodes.apply(member.address());
     try {
       NodeResponse response = node.get("/health/may-stop");
-      // Released versions lack the route.
-      if (response.status() == HttpStatus.SC_NOT_FOUND)
-        response = OverviewCommands.upgradeCheck(node, true, true);
-      if (response.isDone() && response.tree().path("can_stop").asBoolean(true))
-        return Optional.empty();
+      if (response.isDone()) return Optional.empty();
       List<String> reasons =
           response.tree().path("reasons").valueStream().map(JsonNode::asText).toList();
       return Optional.of(

@@ -128,7 +128,7 @@ public final class AccessCommands {
     return warned(session, session.post(SECURITY, document));
   }
 
-  /** A node of an earlier version, or without a certificate, has none to show. */
+  /** A node of 0.6.0, or without a certificate, has none to show. */
   private static NodeResponse withFingerprints(NodeSession session, NodeResponse levels)
       throws NodeUnreachableException {
     if (!levels.isDone()) return levels;

@@ -23,7 +23,7 @@ public final class FailoverSession {
   /** The timeout of a request at the node, in addition to its wait. */
   public static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** The shortest time between two requests without news. Earlier versions do not wait. */
+  /** The shortest time between two requests without news. A node can respond without a wait. */
   private static final Duration MIN_INTERVAL = Duration.ofMillis(250);
 
   /** Only its own node accepts an operator without a user, and a member can have other names. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.ParseException;
 
@@ -79,7 +80,7 @@ public record HttpNodeClient(
             .flatMap(it -> it.operatorAddress(node))
             .orElse(node);
     // A tunnel or a port mapping for the client port says nothing about this port.
-    if (!address.equals(node) && !RingBoundary.areOfOneRing(self, selfAt(node, address)))
+    if (!address.equals(node) && !areOfOneRing(self, selfAt(node, address)))
       throw new NodeUnreachableException(
           "The node at %s has a port for operators, but %s leads to another node. Name an address of that port with --node"
               .formatted(node, address));
@@ -129,5 +130,11 @@ public record HttpNodeClient(
     if (text.contains("unrecognized SSL message"))
       return " over https. If it has no certificate, use --node http://HOST:PORT";
     return text;
+  }
+
+  /** Whether two responses of {@code /internal/self} come from one node, or from connected ones. */
+  private static boolean areOfOneRing(JsonNode one, JsonNode other) {
+    return Stream.of("directory", "cluster_id")
+        .anyMatch(id -> !one.path(id).asText().isEmpty() && one.path(id).equals(other.path(id)));
   }
 }

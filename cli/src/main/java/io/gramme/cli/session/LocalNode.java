@@ -32,7 +32,7 @@ public record LocalNode(
                     text(run.resolve("data-dir")).map(Path::of)));
   }
 
-  /** An earlier version writes no names. */
+  /** A node of 0.6.0 writes no names. */
   private static CertificatePaths filesIn(Path folder, Path run) {
     CertificatePaths usual = CertificatePaths.in(folder);
     return new CertificatePaths(

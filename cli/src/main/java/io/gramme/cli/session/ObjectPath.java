@@ -12,11 +12,8 @@ import java.nio.charset.StandardCharsets;
  */
 public record ObjectPath(String type, String bucket, String key) {
 
-  /**
-   * The parameters with which a query reads at least a quorum. Versions up to 0.3.0 know only the
-   * first.
-   */
-  public static final String AT_LEAST_QUORUM = "r=quorum&quorum=true";
+  /** The parameter with which a query reads at least a quorum. */
+  public static final String AT_LEAST_QUORUM = "quorum=true";
 
   /** The bucket type without {@code --type}. */
   public static final String DEFAULT_TYPE = "default";

@@ -46,12 +46,9 @@ public record ObjectResponse(int status, Map<String, String> headers, byte[] bod
     return reason() == ErrorReason.NOT_FOUND;
   }
 
-  /** Returns the reason of an error; {@link ErrorReason#OTHER} for a success. */
+  /** Returns the reason of an error; {@link ErrorReason#OTHER} if it names none. */
   public ErrorReason reason() {
-    if (isDone()) return ErrorReason.OTHER;
-    return header("x-gramme-reason")
-        .map(ErrorReason::parse)
-        .orElseGet(() -> ReleasedSentences.reasonOf(status, text()));
+    return header("x-gramme-reason").map(ErrorReason::parse).orElse(ErrorReason.OTHER);
   }
 
   /** Returns the warnings of the node. */

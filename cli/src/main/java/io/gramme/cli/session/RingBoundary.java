@@ -19,12 +19,11 @@ import java.util.stream.Stream;
  * to another ring here: behind a tunnel, or after the end of the member. Thread-safe.
  *
  * <p>A request to such an address names its {@link Recipient}, and any other node rejects it.
- * Earlier versions ignore that, so the address must first confirm whose it is. A node that does not
- * counts as unreachable.
+ * Another kind of server would ignore that, so the address must first confirm whose it is. One that
+ * does not counts as unreachable.
  */
 public final class RingBoundary implements NodeClient {
 
-  private static final String SELF = "/internal/self";
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
   private static final int MAX_PROBES = 3;
 
@@ -112,12 +111,6 @@ public final class RingBoundary implements NodeClient {
         .orElse(request);
   }
 
-  /** Whether two responses of {@code /internal/self} come from one node, or from connected ones. */
-  static boolean areOfOneRing(JsonNode one, JsonNode other) {
-    return Stream.of("directory", "cluster_id")
-        .anyMatch(id -> !one.path(id).asText().isEmpty() && one.path(id).equals(other.path(id)));
-  }
-
   @Override
   public NodeClient with(ConnectionOptions options) {
     return new RingBoundary(client.with(options), given, advertised, confirmed);
@@ -171,18 +164,12 @@ public final class RingBoundary implements NodeClient {
     return recipient;
   }
 
-  /** A member without the identity of its ring can have a version that ignores the recipient. */
   private boolean confirms(String node, Recipient recipient) throws NodeUnreachableException {
-    if (recipient.ring().isEmpty() && isDirect()) return true;
-    if (!recipient.equals(Recipient.ANY)) {
-      ObjectResponse ping =
-          client.exchange(node, named(ObjectRequest.of("GET", "/ping"), recipient));
-      if (ping.header(Recipient.HEADER.toLowerCase(Locale.ROOT)).isPresent()) return true;
-    }
-    JsonNode self = new NodeSession(client, node).get(SELF).tree();
-    return recipient.directory().isEmpty()
-        ? areOfOneRing(self, new NodeSession(client, given.get(0)).get(SELF).tree())
-        : self.path("directory").asText().equals(recipient.directory());
+    ObjectRequest ping = ObjectRequest.of("GET", "/ping").with(Recipient.HEADER, recipient.text());
+    return client
+        .exchange(node, ping)
+        .header(Recipient.HEADER.toLowerCase(Locale.ROOT))
+        .isPresent();
   }
 
   /** Whether the command reaches the ring as its members reach each other. */

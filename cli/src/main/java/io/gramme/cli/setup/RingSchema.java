@@ -3,7 +3,6 @@ package io.gramme.cli.setup;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cluster.buckets.BucketCatalog;
@@ -46,11 +45,6 @@ public record RingSchema(
     Map<Scope, Map<String, Object>> buckets = new HashMap<>();
     JsonNode all = new Requests(session).read("list the bucket types", "/admin/bucket-types");
     for (JsonNode type : all.path("types")) {
-      if (!type.has("buckets"))
-        throw new StoppedException(
-            Exit.REFUSED,
-            "The version of the node at %s does not list the properties of buckets. Upgrade it."
-                .formatted(session.node()));
       String name = type.path("name").asText();
       types.put(name, BucketProperties.NEW_TYPE.with(valuesOf(type)));
       for (JsonNode bucket : type.path("buckets"))

@@ -27,7 +27,6 @@ class BackupAllTest {
 
   @BeforeEach
   void setMembers() {
-    nodes.connect("h1:1", "h2:1", "h3:1");
     nodes.respond(
         "GET h1:1/admin/members",
         200,
@@ -123,7 +122,7 @@ class BackupAllTest {
   @Test
   void startsNoBackupInAnotherRingAtAdvertisedAddress() {
     for (int i = 1; i <= 3; i++) endsWith(i, done("n" + i, false));
-    nodes.connect("h2:1");
+    nodes.moveToOtherRing("h2:1");
 
     assertThat(run("backup", "--all")).isEqualTo(3);
 
@@ -153,14 +152,18 @@ class BackupAllTest {
   @Test
   void deletesOldBackupsAfterAllMembersHaveNewOne() {
     for (int i = 1; i <= 3; i++) endsWith(i, done("n" + i, false));
-    nodes.respond("POST h3:1/admin/backups/prune", 404, "no such resource");
+    assertThat(run("backup", "--all", "--keep", "7")).isZero();
+    assertThat(posts()).as("while no member reports the coverage").hasSize(3);
+    assertThat(err.toString()).contains("all old backups stay");
+
+    nodes.requests().clear();
+    reportCompleteCoverage();
 
     assertThat(run("backup", "--all", "--keep", "7")).isZero();
 
     assertThat(posts())
         .extracting(each -> each.contains("\"keep\":7"))
         .containsExactly(false, false, false, true, true, true);
-    assertThat(err.toString()).contains("h3:1 (n3) has an earlier version, and keeps");
   }
 
   @Test
@@ -179,6 +182,7 @@ class BackupAllTest {
 
   @Test
   void recordsCompleteRunAlsoWithoutKeep() {
+    reportCompleteCoverage();
     for (int i = 1; i <= 3; i++) endsWith(i, done("n" + i, false));
 
     assertThat(run("backup", "--all")).isZero();
@@ -225,5 +229,12 @@ class BackupAllTest {
 
   private int run(String... arguments) {
     return line().execute(arguments);
+  }
+
+  private void reportCompleteCoverage() {
+    nodes.respond(
+        "GET h1:1/admin/backups?of=n1,n2,n3&unrepaired=&unfilled=n1,n2,n3",
+        200,
+        "{\"coverage\":{\"complete\":true}}");
   }
 }

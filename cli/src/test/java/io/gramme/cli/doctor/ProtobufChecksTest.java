@@ -53,7 +53,7 @@ class ProtobufChecksTest {
   }
 
   @Test
-  void acceptsRunningNodeOfEarlierVersion() {
+  void acceptsRunningNodeThatNamesNoPort() {
     Diagnosis diagnosis = checks(8087, false).ofRunning(node("{\"id\":\"n1\"}"));
     assertThat(diagnosis.isGood()).isTrue();
     assertThat(diagnosis.text()).startsWith("not checked");

@@ -1,11 +1,11 @@
 package io.gramme.cli.golden;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gramme.cli.CommandRunner;
 import io.gramme.cli.Gramme;
 import io.gramme.cli.session.ConnectionOptions;
 import io.gramme.cli.session.NodeClient;
 import io.gramme.cli.session.NodeResponse;
-import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
@@ -52,6 +52,7 @@ record GoldenRing(Path folder) implements NodeClient {
 
   @Override
   public ObjectResponse exchange(String node, ObjectRequest request) {
+    if (request.path().equals("/ping")) return CommandRunner.CONFIRMED;
     throw new UnsupportedOperationException("golden files contain no keys");
   }
 
@@ -65,8 +66,6 @@ record GoldenRing(Path folder) implements NodeClient {
       int status = file.group(2) == null ? 200 : Integer.parseInt(file.group(2));
       return new NodeResponse(status, tree, tree.toString());
     }
-    if (name.equals("internal-self"))
-      return NodeResponse.of(NodeSession.document("cluster_id", "one"));
     return NodeResponse.text(404, "no such resource");
   }
 }

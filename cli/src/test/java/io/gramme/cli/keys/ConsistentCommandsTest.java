@@ -44,7 +44,7 @@ class ConsistentCommandsTest {
 
   @Test
   void printsRevisionOfWrite() {
-    respond("GET", 404, "not found\n");
+    respond("GET", 404, "not found\n", "x-gramme-reason", "not_found");
     respond("PUT", 204, "", "x-gramme-revision", "9");
     assertThat(run("put --type names --if-none-match --revision users/ann 17")).isZero();
     assertThat(runner.out()).isEqualTo("9\n");
@@ -52,7 +52,7 @@ class ConsistentCommandsTest {
 
   @Test
   void writesNothingWhenOptionsDoNotFit() {
-    runner.nodes.respond("GET" + KEY, CommandRunner.response(404, "not found\n"));
+    runner.nodes.respond("GET" + KEY, CommandRunner.ABSENT);
     assertThat(run("put --type names --revision users/ann 17")).isEqualTo(2);
     assertThat(run("put --type names --if-match= users/ann 17")).isEqualTo(2);
     assertThat(run("put --type names --if-match 7 --if-none-match users/ann 17")).isEqualTo(2);
@@ -61,15 +61,15 @@ class ConsistentCommandsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "412, If-None-Match does not hold, date, 1, users/ann has a value. Nothing was changed.",
-    "412, If-Match does not hold, date, 1, users/ann has changed",
-    "503, no majority, retry-after, 4, no majority. Nothing was changed.",
-    "503, timed out, date, 3, The outcome is unknown",
+    "412, exists, date, 1, users/ann has a value. Nothing was changed.",
+    "412, changed, date, 1, users/ann has changed",
+    "503, no_quorum, retry-after, 4, no_quorum. Nothing was changed.",
+    "503, timed_out, date, 3, The outcome is unknown",
     "504, <html>, date, 3, The outcome is unknown"
   })
   void distinguishesFailuresAndSendsWriteOnce(
-      int status, String text, String header, int exit, String sentence) {
-    respond("PUT", status, text, header, "1");
+      int status, String reason, String header, int exit, String sentence) {
+    respond("PUT", status, reason, header, "1", "x-gramme-reason", reason);
     assertThat(run("put --type names users/ann 17")).isEqualTo(exit);
     assertThat(runner.err()).contains(sentence);
     assertThat(runner.nodes.requests()).filteredOn(it -> it.startsWith("PUT")).hasSize(1);

@@ -70,7 +70,7 @@ class EmptyingTest {
   }
 
   private void listTwoKeys() {
-    String list = "GET" + BUCKET + "index/%24bucket/_?r=quorum&quorum=true&";
+    String list = "GET" + BUCKET + "index/%24bucket/_?quorum=true&";
     respond(list + "count=true&encoded=true&max_results=10000", "{'count':2}");
     respond(
         list + "values=true&encoded=true&max_results=1000",

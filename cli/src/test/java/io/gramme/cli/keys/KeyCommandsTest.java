@@ -205,8 +205,8 @@ class KeyCommandsTest {
 
   @Test
   void returnsOneWhenKeyIsMissing() {
-    runner.nodes.respond("GET " + NOTE, CommandRunner.response(404, "not found\n"));
-    runner.nodes.respond("DELETE " + NOTE, CommandRunner.response(404, "not found\n"));
+    runner.nodes.respond("GET " + NOTE, CommandRunner.ABSENT);
+    runner.nodes.respond("DELETE " + NOTE, CommandRunner.ABSENT);
     assertThat(runner.run("get", "notes/monday")).isEqualTo(1);
     assertThat(runner.run("del", "notes/monday")).isEqualTo(1);
     assertThat(runner.out()).isEmpty();

@@ -1,5 +1,6 @@
 package io.gramme.cli.keys;
 
+import static io.gramme.cli.CommandRunner.ABSENT;
 import static io.gramme.cli.CommandRunner.response;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,7 +14,6 @@ class KeyWatchTest {
 
   private static final ObjectResponse BREAD = response(200, "bread", "etag", "\"1\"");
   private static final ObjectResponse MILK = response(200, "milk\n", "etag", "\"2\"");
-  private static final ObjectResponse ABSENT = response(404, "not found\n");
   private static final String KEY = "/types/default/buckets/b/keys/k";
 
   private final ScriptedNodes nodes = new ScriptedNodes();

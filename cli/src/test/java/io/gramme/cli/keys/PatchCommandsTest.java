@@ -60,14 +60,11 @@ class PatchCommandsTest {
   void exitCodeStatesTheOutcome() {
     runner.nodes.respond(KEY, response(404, "not found", "x-gramme-reason", "not_found"));
     assertThat(runner.run("renew", "b/k")).isEqualTo(1);
-    runner.nodes.respond(KEY, response(501, "Not Implemented"));
-    assertThat(runner.run("renew", "b/k")).isEqualTo(1);
     runner.nodes.respond(KEY, response(503, "timed out", "x-gramme-consistent", "true"));
     assertThat(runner.run("increment", "b/k")).isEqualTo(3);
     runner.nodes.respond(
         KEY, response(503, "no majority", "x-gramme-consistent", "true", "retry-after", "1"));
     assertThat(runner.run("increment", "b/k")).isEqualTo(4);
-    assertThat(runner.err())
-        .contains("There is nothing at b/k.", "Upgrade all nodes.", "The outcome is unknown");
+    assertThat(runner.err()).contains("There is nothing at b/k.", "The outcome is unknown");
   }
 }

@@ -10,10 +10,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class QueryCommandTest {
 
   private static final String INDEX = "GET h1:8098/types/default/buckets/b/index/";
-  private static final String KEYS =
-      "?return_terms=false&r=quorum&quorum=true&encoded=true&max_results=";
-  private static final String TERMS =
-      "?return_terms=true&r=quorum&quorum=true&encoded=true&max_results=";
+  private static final String KEYS = "?return_terms=false&quorum=true&encoded=true&max_results=";
+  private static final String TERMS = "?return_terms=true&quorum=true&encoded=true&max_results=";
   private static final String FIRST = "{\"keys\":[\"a+1\",\"b\"],\"continuation\":\"x\"}";
 
   private final CommandRunner runner = new CommandRunner();
@@ -92,20 +90,6 @@ class QueryCommandTest {
   void explainsNamesWhenIndexHasNoKind() {
     assertThat(runner.run("query", "b", "customer", "7")).isEqualTo(2);
     assertThat(runner.err()).contains("_num or _text, as in customer_bin.");
-  }
-
-  @Test
-  void failsWhenNodeIgnoresOrder() {
-    runner.nodes.rejectAll(200, "{\"keys\":[\"a\"]}");
-    assertThat(runner.run("query", "b", "c_bin", "x", "--order", "desc")).isEqualTo(1);
-    assertThat(runner.out()).isEmpty();
-  }
-
-  @Test
-  void asksForUpgradeWhenNodeHasNoIndexes() {
-    runner.nodes.rejectAll(404, "not found\n");
-    assertThat(runner.run("query", "b", "c_bin", "x")).isEqualTo(1);
-    assertThat(runner.err()).contains("h1:8098 has no indexes");
   }
 
   @ParameterizedTest

@@ -53,7 +53,7 @@ class BackgroundViewTest {
     assertThat(runner.run("anti-entropy")).isEqualTo(3);
     assertThat(runner.out().lines().skip(1))
         .containsExactly(
-            "n1          1         1         7        52  1.2 kB           2      2000  idle",
+            "n1          1           1         7        52  1.2 kB           2      2000  idle",
             "n2: The node at h2:1 does not answer");
   }
 

@@ -102,13 +102,6 @@ class OverviewCommandsTest {
   }
 
   @Test
-  void explainsThatEarlierNodeHasNoOverview() {
-    runner.nodes.respond(OVERVIEW, 404, "not found\n");
-    assertThat(runner.run("status", "--cluster")).isEqualTo(1);
-    assertThat(runner.err()).contains("h1:8098 has an earlier version");
-  }
-
-  @Test
   void upgradeCheckReturnsZeroWhenNodeCanStop() {
     respond(
         "", ",'asked':'n1','stop_check':{'can_stop':true,'reasons':[],'warnings':['Some fail.']}");
@@ -170,30 +163,5 @@ class OverviewCommandsTest {
     assertThat(runner.run("status")).isZero();
     assertThat(runner.out())
         .endsWith("cluster  1 of 2 members is up.\n  n2 is down. Writes fail.\n");
-  }
-
-  @Test
-  void upgradeCheckWaitsForBuildThatReleaseIgnores() {
-    String tree =
-        "{'asked':'n1','stop_check':{'can_stop':true,'can_stop_with_failures':true},"
-            + "'members':[{'id':'n2','state':'up','answered':true,"
-            + "'index_build':{'partitions':8,'partitions_left':1}}]}";
-    runner.nodes.respond(OVERVIEW, 200, tree.replace('\'', '"'));
-    assertThat(runner.run("upgrade-check", "--accept-failures")).isEqualTo(1);
-    assertThat(runner.out()).contains("n2 still builds its indexes");
-  }
-
-  @Test
-  void upgradeCheckAsksEarlierMembersForTheirHints() {
-    runner.nodes.connect("h1:8098", "h2:1");
-    String tree =
-        "{'asked':'n1','stop_check':{'can_stop':true,'reasons':[],'warnings':[]},"
-            + "'members':[{'id':'n2','http':'h2:1','state':'up','answered':false}]}";
-    runner.nodes.respond(OVERVIEW, 200, tree.replace('\'', '"'));
-    runner.nodes.respond("GET h2:1/admin/hints", 200, "{\"hints\":0}");
-    assertThat(runner.run("upgrade-check")).isZero();
-    runner.nodes.respond("GET h2:1/admin/hints", 200, "{\"hints\":4}");
-    assertThat(runner.run("upgrade-check")).isEqualTo(1);
-    assertThat(runner.out()).contains("n2 stores hints");
   }
 }

@@ -22,7 +22,9 @@ class ResizeCommandTest {
         "[{'id':'n1','http':'127.0.0.1:1','reachable':true},{'id':'n2','http':'127.0.0.1:2','reachable':true}]");
     respond("GET 127.0.0.1:1/admin/ring", "{'replicas':1,'members':['n1','n2'],'settled':true}");
     for (String node : List.of("GET 127.0.0.1:1", "GET 127.0.0.1:2"))
-      respond(node + "/admin/ring/changes", "{'changes':[{'node':'n2','text':'n2 leaves'}]}");
+      respond(
+          node + "/admin/ring/changes",
+          "{'changes':[{'node':'n2','kind':'leave','text':'n2 leaves'}]}");
   }
 
   @ParameterizedTest
@@ -30,7 +32,6 @@ class ResizeCommandTest {
     "1, 200, 0, n2 still delivers hints",
     "0, 200, 1, replicas of consistent types enrol",
     "0, 503, 0, after 0 s: the node at 127.0.0.1:1 rejects a request: busy. The same",
-    "0, 404, 0, committed: n2 leaves",
     "0, 200, 0, Warning: slow",
     "0, 200, 0, committed: n2 leaves"
   })
@@ -67,7 +68,6 @@ class ResizeCommandTest {
   @CsvSource({
     "true, true, 200, 0, ''",
     "true, true, 503, 1, 127.0.0.1:2 must not stop: n1 has hints. The same",
-    "true, true, 404, 1, 127.0.0.1:2 must not stop: of 0.3.0. The same",
     "true, false, 503, 0, ''",
     "false, true, 200, 1, the member at 127.0.0.1:1 is down",
     "false, false, 200, 1, the member at 127.0.0.1:1 is down"
@@ -81,7 +81,6 @@ class ResizeCommandTest {
     respond("GET 127.0.0.1:1/health/may-stop", "{}");
     runner.nodes.respond(
         "GET 127.0.0.1:2/health/may-stop", mayStop, "{\"reasons\":[\"n1 has hints.\"]}");
-    respond("GET 127.0.0.1:2/admin/overview", "{'stop_check':{'reasons':['of 0.3.0.']}}");
 
     // The third node is no member yet, and has no pod.
     String line =

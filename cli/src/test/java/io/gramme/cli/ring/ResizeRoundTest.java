@@ -157,7 +157,7 @@ class ResizeRoundTest {
     var changes =
         new StagedList(
             Stream.of(staged)
-                .map(text -> new StagedList.Change(text.split(" ")[0], "", text, "n1", 0))
+                .map(text -> new StagedList.Change(text.split(" ")[0], kindOf(text), text, "n1", 0))
                 .toList());
     return round.beforeRing().orElseGet(() -> round.inRing(ring, participants, changes, withHints));
   }
@@ -190,5 +190,9 @@ class ResizeRoundTest {
 
   private static <T extends Record> T document(Map<String, Object> fields, Class<T> type) {
     return Documents.read(Documents.tree(fields), type);
+  }
+
+  private static String kindOf(String text) {
+    return Map.of("joins", "join", "leaves", "leave").getOrDefault(text.split(" ")[1], "other");
   }
 }

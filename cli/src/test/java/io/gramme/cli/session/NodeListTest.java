@@ -25,7 +25,7 @@ class NodeListTest {
 
   @Test
   void continuesAtNextNodeWithoutConnectionAndStaysThere() {
-    runner.nodes.respond("HEAD h2:2" + KEY, response(404, "not found"));
+    runner.nodes.respond("HEAD h2:2" + KEY, CommandRunner.ABSENT);
     runner.nodes.respond("PUT h2:2" + KEY, response(204, ""));
     assertThat(runner.run("put", "b/k", "v", BOTH)).isZero();
     assertThat(requests()).containsExactly("HEAD h1:1", "HEAD h2:2", "PUT h2:2");

@@ -59,9 +59,4 @@ public record MemberOverview(
         hintsWaitingBytes,
         figures);
   }
-
-  /** Whether the overview lacks its hints and faults, as with a version that has no reports. */
-  public boolean isUpWithoutReport() {
-    return state.equals("up") && !hasAnswered;
-  }
 }

@@ -4,7 +4,6 @@ import io.gramme.documents.BackupState;
 import io.gramme.documents.CoverageReport;
 import io.gramme.service.backup.Backups;
 import io.gramme.service.backup.run.NodeLink.Response;
-import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -63,14 +62,9 @@ public record RingBackup(List<MemberBackup> members, boolean isSettled, Instant 
   /** The response of a member to the end of a complete run. */
   public record Pruning(MemberOutcome backup, Response response) {
 
-    /** Whether the member has a version without this request. */
-    public boolean isUnknown() {
-      return response.status() == HttpURLConnection.HTTP_NOT_FOUND;
-    }
-
-    /** A sentence for operators, if the member knows the request and has not performed it. */
+    /** A sentence for operators, if the member has not performed the request. */
     public Optional<String> failure() {
-      return response.isDone() || isUnknown()
+      return response.isDone()
           ? Optional.empty()
           : Optional.of(backup.member() + " has not deleted its old backups: " + response.reason());
     }
@@ -111,7 +105,7 @@ public record RingBackup(List<MemberBackup> members, boolean isSettled, Instant 
   private End end(Pass pass, Optional<CoverageReport> coverage) {
     if (!pass.isDone()) return End.MEMBER_FAILED;
     if (!isSettled || !isOneEpoch(pass.outcomes())) return End.PARTITIONS_MOVED;
-    return coverage.map(CoverageReport::isComplete).orElse(true) ? End.COMPLETE : End.NOT_COVERED;
+    return coverage.map(CoverageReport::isComplete).orElse(false) ? End.COMPLETE : End.NOT_COVERED;
   }
 
   private Pass pass(Listener listener) {
