@@ -28,8 +28,6 @@ class ConsistentPropertiesTest {
 
   @AfterEach
   void settle() {
-    server.buckets.overwritingMembers = List.of();
-    server.buckets.earlierMembers = List.of();
     server.buckets.hasMovingPartitions = false;
   }
 
@@ -106,15 +104,11 @@ class ConsistentPropertiesTest {
   }
 
   @Test
-  void returnsConflictUntilAllMembersSupportItAndNoPartitionMoves() {
-    server.buckets.earlierMembers = List.of("cat");
-    RawResponse unsupported = send("POST /types/later", "'gramme_consistent':true");
-    server.buckets.earlierMembers = List.of();
+  void returnsConflictWhilePartitionsMove() {
     server.buckets.hasMovingPartitions = true;
     RawResponse moving = send("POST /types/later", "'consistent':true");
 
-    assertThat(List.of(unsupported, moving)).extracting(RawResponse::status).containsOnly(409);
-    assertThat(unsupported.body()).contains("without consistent types", "cat");
+    assertThat(moving.status()).isEqualTo(409);
     assertThat(moving.body()).contains("partitions are moving");
     assertThat(send("POST /types/later", "").status()).isEqualTo(204);
   }
@@ -126,26 +120,6 @@ class ConsistentPropertiesTest {
         "'consistent':true,'gramme_consistent':true,'gramme_consensus':'paxos'");
 
     assertThat(type("copy")).isEqualTo(type("names"));
-  }
-
-  @Test
-  void rejectsOnlyRiaksNameWhileAMemberWouldOverwrite() {
-    server.buckets.overwritingMembers = List.of("cat");
-
-    assertThat(send("POST /types/mixed", "'consistent':true").status()).isEqualTo(409);
-    assertThat(send("POST /types/mixed", "'gramme_consistent':true").status()).isEqualTo(204);
-  }
-
-  @Test
-  void rejectsRenewalOutsideOfConsistentTypeBesideEarlierVersion() {
-    String renewal = "PATCH /buckets/b/keys/absent HTTP/1.1\nX-Gramme-Expires-In: 60\n\n";
-    assertThat(server.send(renewal).status()).isEqualTo(404);
-    server.buckets.overwritingMembers = List.of("cat");
-
-    RawResponse response = server.send(renewal);
-
-    assertThat(response.status()).isEqualTo(409);
-    assertThat(response.find("X-Gramme-Reason")).contains("needs_upgrade");
   }
 
   @Test

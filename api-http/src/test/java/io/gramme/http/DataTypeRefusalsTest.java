@@ -9,7 +9,6 @@ import io.gramme.cluster.access.NodeLevel;
 import io.gramme.cluster.access.Permission;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -85,40 +84,18 @@ class DataTypeRefusalsTest {
   }
 
   @Test
-  void returns409ForEachLifetimeBesideAnEarlierVersion() {
-    server.buckets.earlierMembers = List.of("cat");
-    String expiring = "{'props':{'datatype':'%s','gramme_expires_in':60}}";
-    List<RawResponse> responses =
-        List.of(
-            send("POST " + CART, TEA, LIFETIME),
-            send("PUT /types/maps/props", expiring.formatted("map")),
-            send("PUT /types/maps/buckets/carts/props", expiring.formatted("map")),
-            send("POST /types/other", expiring.formatted("set")),
-            send("POST /types/gramme-expiry", expiring.formatted("counter")));
-    for (RawResponse response : responses) {
-      assertThat(response.status()).isEqualTo(409);
-      assertThat(response.header("X-Gramme-Reason")).isEqualTo("needs_upgrade");
-      assertThat(response.body()).contains("datatypes that expire", "cat");
-    }
-    assertNothingChanged();
-    assertThat(send("POST " + CART, TEA, "X-Gramme-Expires-In: 0").status()).isEqualTo(204);
-  }
-
-  @Test
   void lifetimeNeedsOnlyThePermissionToPut() {
     GrantScope carts = GrantScope.parse("maps/carts").orElseThrow();
     server.access.add("reader", carts, Set.of(Permission.GET));
     server.access.add("shop", carts, Set.of(Permission.PUT));
     server.access.levels(NodeLevel.OFF, ClientLevel.REQUIRE, AccessLevel.ENFORCE);
     assertThat(send("POST " + CART, TEA, LIFETIME, user("reader:redaer")).status()).isEqualTo(403);
-    assertThat(server.buckets.types()).doesNotContain("gramme-expiry");
     assertThat(send("POST " + CART, TEA, LIFETIME, user("shop:pohs")).status()).isEqualTo(204);
-    assertThat(server.buckets.types()).contains("gramme-expiry");
   }
 
   private void assertNothingChanged() {
     assertThat(get(CART).status()).isEqualTo(404);
-    assertThat(server.buckets.types()).doesNotContain("gramme-expiry", "other");
+    assertThat(server.buckets.types()).doesNotContain("other");
   }
 
   private static String user(String credentials) {

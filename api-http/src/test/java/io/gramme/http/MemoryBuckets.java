@@ -4,8 +4,6 @@ import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.RequestFailure;
 import io.gramme.service.data.Buckets;
-import io.gramme.service.data.MarkedFeature;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,11 +18,6 @@ public final class MemoryBuckets implements Buckets {
 
   private final Map<Bucket, Map<String, Object>> changes = new ConcurrentHashMap<>();
   private final Map<String, Map<String, Object>> types = new ConcurrentHashMap<>();
-
-  /** The members without consistent types and change feeds. */
-  volatile List<String> earlierMembers = List.of();
-
-  public volatile List<String> overwritingMembers = List.of();
 
   volatile boolean hasMovingPartitions;
   volatile int members = 3;
@@ -78,57 +71,6 @@ public final class MemoryBuckets implements Buckets {
     all.putAll(change);
     types.put(type, all);
     return CompletableFuture.completedFuture(Changed.DONE);
-  }
-
-  @Override
-  public List<String> membersWithoutDataTypes() {
-    return List.of();
-  }
-
-  @Override
-  public List<String> membersWithout(MarkedFeature feature, boolean isInUse) {
-    return feature == MarkedFeature.EXPIRING_STATES ? earlierMembers : List.of();
-  }
-
-  @Override
-  public List<String> membersWithoutConsistentTypes() {
-    return earlierMembers;
-  }
-
-  @Override
-  public List<String> membersWithoutPutOnce() {
-    return overwritingMembers;
-  }
-
-  @Override
-  public List<String> membersWithoutSortedSets() {
-    return overwritingMembers;
-  }
-
-  @Override
-  public List<String> membersWithoutPatch() {
-    return overwritingMembers;
-  }
-
-  @Override
-  public List<String> membersWithoutFieldIndexes() {
-    return earlierMembers;
-  }
-
-  @Override
-  public List<String> membersWithoutFeeds() {
-    return earlierMembers;
-  }
-
-  /** Only a real catalog reads single indexes. */
-  @Override
-  public List<String> membersWithoutSingleIndexes() {
-    return List.of("bob");
-  }
-
-  @Override
-  public List<String> membersWithoutDescendingQueries() {
-    return earlierMembers;
   }
 
   @Override

@@ -33,11 +33,6 @@ public final class NoBulk implements BulkRecords {
   }
 
   @Override
-  public int maxKeys() {
-    return RecordBatch.SLICE_ITEMS;
-  }
-
-  @Override
   public CompletionStage<Map<Key, Siblings>> read(List<Key> keys) {
     return CompletableFuture.completedStage(agreed);
   }

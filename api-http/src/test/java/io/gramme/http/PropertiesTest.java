@@ -61,17 +61,10 @@ class PropertiesTest {
   }
 
   @Test
-  void rejectsOnlyNewFeedWhileMemberLacksFeedsOrRingIsTooLarge() {
+  void rejectsOnlyNewFeedWhileRingIsTooLarge() {
     String on = "{\"props\":{\"gramme_changes\":true}}";
     assertThat(change("/buckets/running/props", on).status()).isEqualTo(204);
     try {
-      server.buckets.earlierMembers = List.of("n2", "n3");
-      for (String path : List.of("/buckets/new/props", "/types/siblings/props")) {
-        RawResponse refused = change(path, on);
-        assertThat(refused.status()).isEqualTo(409);
-        assertThat(refused.body()).contains("without change feeds", "n2, n3");
-      }
-      server.buckets.earlierMembers = List.of();
       server.buckets.members = 257;
       RawResponse refused = change("/buckets/new/props", on);
       assertThat(refused.status()).isEqualTo(409);
@@ -79,7 +72,7 @@ class PropertiesTest {
       assertThat(props("/buckets/new/props")).doesNotContain("gramme_changes");
       assertThat(change("/buckets/running/props", on).status()).isEqualTo(204);
     } finally {
-      server.buckets.earlierMembers = List.of();
+
       server.buckets.members = 3;
     }
   }

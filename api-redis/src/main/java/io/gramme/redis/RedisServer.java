@@ -77,10 +77,7 @@ public final class RedisServer {
   private CompletionStage<Done> serve(Acceptor<RedisClient> acceptor) {
     KeyQueues queues =
         new KeyQueues(
-            services.store(),
-            this::lifetimeOf,
-            () -> services.limits().get().maxValueBytes(),
-            () -> services.buckets().membersWithoutSortedSets().isEmpty());
+            services.store(), this::lifetimeOf, () -> services.limits().get().maxValueBytes());
     ScriptTexts scripts = new ScriptTexts();
     QuorumGate gate = new QuorumGate(acceptor.isListening(), System.nanoTime());
     server.repeat(

@@ -51,8 +51,7 @@ class RedisScriptProperties {
             ChangeTime.at(1),
             Set.copyOf(Task.PERMISSIONS),
             Lifetime.ENDLESS,
-            1 << 20,
-            true);
+            1 << 20);
     return new Eval(form).with(new Script(bytes(script))).apply(Optional.empty(), context);
   }
 

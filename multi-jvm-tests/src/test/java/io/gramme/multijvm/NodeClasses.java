@@ -86,8 +86,10 @@ record NodeClasses(List<String> options, String mainClass) {
     }
   }
 
+  /** Up to 0.5.0, the module of the HTTP port builds the distribution. */
   private static Path built(Path root) {
-    return root.resolve("server").resolve("target");
+    String module = Files.isDirectory(root.resolve("server")) ? "server" : "api-http";
+    return root.resolve(module).resolve("target");
   }
 
   private static Optional<Path> distribution(Path root) throws IOException {

@@ -21,11 +21,16 @@ final class ReleasedVersion {
    */
   static NodeClasses classes() {
     String given = System.getProperty("gramme.released", "");
-    return NodeClasses.ofTree(given.isEmpty() ? build() : Path.of(given));
+    return NodeClasses.ofTree(given.isEmpty() ? build("latest") : Path.of(given));
   }
 
-  private static Path build() {
-    List<String> command = new ArrayList<>(List.of("scripts/lib/build-released", "latest"));
+  /** The release of an earlier commit. */
+  static NodeClasses at(String commit) {
+    return NodeClasses.ofTree(build(commit));
+  }
+
+  private static Path build(String commit) {
+    List<String> command = new ArrayList<>(List.of("scripts/lib/build-released", commit));
     // Surefire sets the local repository of the Maven process that runs this test.
     String repository = System.getProperty("localRepository", "");
     if (!repository.isEmpty()) command.add("-Dmaven.repo.local=" + repository);

@@ -22,7 +22,6 @@ import io.gramme.config.HeapFraction;
 import io.gramme.config.NodeSettings;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Endpoint;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.Key;
 import io.gramme.core.ring.Ring;
 import io.gramme.platform.admission.Admission;
@@ -308,7 +307,6 @@ final class ActorFactory {
             node.id(),
             node.clock(),
             node.randomness(),
-            isInUse -> dependencies.view().membersLacking(Feature.USERS, isInUse),
             this::isJournalFull,
             dependencies.isJournalWhole(),
             new AccessPublisher(
@@ -396,7 +394,6 @@ final class ActorFactory {
             PortCheck::isRefused,
             disk,
             dependencies.directory().syncMarks()::own,
-            dependencies.view()::formats,
             settings.bootstrap().probeEvery(),
             RunningClock.OF_PROCESS,
             dependencies.view()::isNewRing,

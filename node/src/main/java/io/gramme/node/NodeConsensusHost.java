@@ -3,7 +3,6 @@ package io.gramme.node;
 import io.gramme.cluster.liveness.Lateness;
 import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.core.causality.HybridClock;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.vnode.Voters;
 import io.gramme.request.consensus.ChangeKinds;
@@ -45,11 +44,6 @@ record NodeConsensusHost(
     return view.ring()
         .filter(ring -> view.membershipStatus().mayServe() && partition < ring.partitions())
         .map(ring -> ReplicaSet.of(ring, partition, n));
-  }
-
-  @Override
-  public boolean supports(NodeId peer, Feature feature) {
-    return view.peers().supports(peer, feature);
   }
 
   @Override

@@ -183,7 +183,6 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     NodeSettings settings = dependencies.settings();
     faults = new NetworkFaults(dependencies.view());
     NodeId self = dependencies.directory().nodeId();
-    dependencies.view().publishFormat(dependencies.directory().format());
     Executor blocking = context.getSystem().dispatchers().lookup(BLOCKING);
     catalogs =
         new CatalogProgress(

@@ -196,7 +196,6 @@ final class ServiceFactory {
                 actors.coordinators(),
                 actors.hints(),
                 actors.admission(),
-                buckets(),
                 new ConditionalWrites(keyValue())::write,
                 node.stats().history()::countImported,
                 system)

@@ -3,7 +3,6 @@ package io.gramme.service;
 import io.gramme.cluster.access.AccessCatalog;
 import io.gramme.cluster.access.SecurityLevels;
 import io.gramme.cluster.buckets.BucketCatalog;
-import io.gramme.cluster.liveness.FormatVersions;
 import io.gramme.cluster.liveness.Lateness;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.liveness.ProbeAnswer;
@@ -50,7 +49,6 @@ public final class NodeView {
   private volatile SortedMap<NodeId, ProbeAnswer> probeAnswers = Collections.emptySortedMap();
   private volatile BucketCatalog catalog;
   private final Set<String> behind = ConcurrentHashMap.newKeySet();
-  private volatile FormatVersions formats = FormatVersions.OURS;
   private volatile AccessCatalog access = AccessCatalog.EMPTY;
   private volatile boolean isAccessKnown = true;
   private volatile SecurityLevels ringLevels = SecurityLevels.NONE;
@@ -140,24 +138,11 @@ public final class NodeView {
     return probeAnswers;
   }
 
-  /** The formats of this node. */
-  public FormatVersions formats() {
-    return formats;
-  }
-
-  /** The ring uses a feature that needs this format. The format never falls. */
-  public synchronized void publishFormat(int format) {
-    if (format > formats.wire()) formats = FormatVersions.ours(format);
-  }
-
   /**
    * The other members that prevent the use of a feature, reachable or not. The latest answers to
-   * probes count before the journal has stored them. A member that stays out prevents only the
-   * first use.
-   *
-   * @param isInUse whether the ring uses the feature already
+   * probes count before the journal has stored them.
    */
-  public SortedSet<NodeId> membersLacking(Feature feature, boolean isInUse) {
+  public SortedSet<NodeId> membersLacking(Feature feature) {
     Set<NodeId> others = new HashSet<>(ring().map(Ring::participants).orElse(Set.of()));
     self().map(ProbeAnswer::id).ifPresent(others::remove);
     RingState stored = state();
@@ -165,8 +150,7 @@ public final class NodeView {
     stored.ring().ifPresent(next -> others.retainAll(next.participants()));
     MemberSupport support =
         stored.support().merge(MemberSupport.of(probeAnswers.values(), stored.identity()));
-    if (isInUse) others.removeIf(member -> support.staysOut(member, formats));
-    return support.lacking(feature, others, isInUse);
+    return support.lacking(feature, others);
   }
 
   /**

@@ -245,16 +245,6 @@ public final class DataDirectory implements AutoCloseable {
     return state.directoryId();
   }
 
-  /** The disk format of the records. */
-  public int format() {
-    return state.identity().format();
-  }
-
-  /** Permits records of a format. From then on, no version without it opens the directory. */
-  public void raiseFormat(int format) {
-    state.raiseFormat(format);
-  }
-
   /** The number of this start, which is higher than all earlier ones. */
   public int startCount() {
     return state.identity().startCount();

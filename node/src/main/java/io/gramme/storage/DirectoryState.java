@@ -111,7 +111,6 @@ final class DirectoryState implements DamageReporter {
     Optional<Identity> ofNode = before.filter(it -> it.node().equals(node));
     var identity =
         new Identity(
-            before.map(Identity::format).orElse(Identity.FIRST_FORMAT),
             node,
             ofNode.map(Identity::directory).filter(id -> id != 0).orElseGet(newId::getAsLong),
             startCount(recorded, before, start),
@@ -477,17 +476,6 @@ final class DirectoryState implements DamageReporter {
   @Override
   public void reportIncompleteLog() {
     apply(Loss.INCOMPLETE_CHANGE_LOG);
-  }
-
-  /** Records that the database may contain data of a format, unless it has a higher one. */
-  synchronized void raiseFormat(int format) {
-    if (identity().format() >= format) return;
-    try {
-      marks.rewrite(it -> it.withFormat(format, incarnation()));
-    } catch (IOException e) {
-      LOG.error(
-          "Cannot record the disk format of {}. Do not start an earlier version on it", root, e);
-    }
   }
 
   /** Applies a loss that requires no repair. It does not wait for the lock of this state. */

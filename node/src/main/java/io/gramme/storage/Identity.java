@@ -1,7 +1,6 @@
 package io.gramme.storage;
 
 import io.gramme.core.codec.MalformedBytesException;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.files.DurableFile;
@@ -16,8 +15,6 @@ import java.util.zip.CRC32C;
  * The identity of a data directory, in one small file that is replaced as a whole. A crash
  * therefore cannot combine the clean mark of one start with the count of another.
  *
- * @param format the disk format: that of the highest {@link Feature} in use. Earlier versions
- *     reject a later format, because they would delete its records as damaged
  * @param node the node that owns the directory
  * @param directory the id of this directory, which differs from earlier directories of the node; 0
  *     if an early version wrote the file
@@ -29,7 +26,6 @@ import java.util.zip.CRC32C;
  *     file
  */
 public record Identity(
-    int format,
     NodeId node,
     long directory,
     int startCount,
@@ -38,39 +34,40 @@ public record Identity(
     boolean suspect,
     BootId boot) {
 
-  public static final int FIRST_FORMAT = Feature.FIRST_FORMAT;
+  /**
+   * The disk format that this version writes. A version rejects a later format than its own,
+   * because it would delete its records as damaged.
+   */
+  public static final int FORMAT = 5;
+
+  /** Each format contains all earlier ones, so a directory needs no migration. */
+  private static final int FIRST_FORMAT = 1;
 
   public Identity {
-    if (format < FIRST_FORMAT || format > Feature.LATEST_FORMAT)
-      throw new IllegalArgumentException("disk format " + format);
     if (startCount < 1) throw new IllegalArgumentException("start count " + startCount);
     if (incarnation == 0) throw new IllegalArgumentException("incarnation 0");
   }
 
   Identity closedCleanly(long incarnation) {
-    return new Identity(format, node, directory, startCount, incarnation, true, suspect, boot);
+    return new Identity(node, directory, startCount, incarnation, true, suspect, boot);
   }
 
   public Identity foundSuspect(long incarnation) {
-    return new Identity(format, node, directory, startCount, incarnation, clean, true, boot);
+    return new Identity(node, directory, startCount, incarnation, clean, true, boot);
   }
 
   Identity withoutSuspicion(long incarnation) {
-    return new Identity(format, node, directory, startCount, incarnation, clean, false, boot);
+    return new Identity(node, directory, startCount, incarnation, clean, false, boot);
   }
 
   Identity withIncarnation(long incarnation) {
-    return new Identity(format, node, directory, startCount, incarnation, clean, suspect, boot);
-  }
-
-  Identity withFormat(int higher, long incarnation) {
-    return new Identity(higher, node, directory, startCount, incarnation, clean, suspect, boot);
+    return new Identity(node, directory, startCount, incarnation, clean, suspect, boot);
   }
 
   public void writeTo(DurableFile file) throws IOException {
     String body =
         "format="
-            + format
+            + FORMAT
             + "\nnode="
             + node
             + "\ndirectory="
@@ -99,7 +96,7 @@ public record Identity(
     try {
       Map<String, String> fields = fields(text);
       int format = Integer.parseInt(field(fields, "format"));
-      if (format < FIRST_FORMAT || format > Feature.LATEST_FORMAT)
+      if (format < FIRST_FORMAT || format > FORMAT)
         throw new DirectoryRefusedException(
             file.path().toAbsolutePath().getParent()
                 + " has the disk format "
@@ -107,13 +104,12 @@ public record Identity(
                 + "; this version supports only formats "
                 + FIRST_FORMAT
                 + " to "
-                + Feature.LATEST_FORMAT
+                + FORMAT
                 + ". Use the version that wrote it.");
       String body = text.substring(0, Math.max(0, text.indexOf("checksum=")));
       if (!checksum(body).equals(field(fields, "checksum")))
         throw new MalformedBytesException("the checksum does not match");
       return new Identity(
-          format,
           new NodeId(field(fields, "node")),
           HexFormat.fromHexDigitsToLong(fields.getOrDefault("directory", "0")),
           Integer.parseInt(field(fields, "starts")),

@@ -101,11 +101,6 @@ final class Coordination implements Transport {
   }
 
   @Override
-  public boolean hasEarlierVersion() {
-    return world.scenario.hasEarlierVersion;
-  }
-
-  @Override
   public ActorRef<Reply> replies() {
     return replies;
   }

@@ -63,7 +63,7 @@ public final class PagedQuery {
   private final Request request;
   private final Listener listener;
   private final List<TermEntry> results = new ArrayList<>();
-  private final boolean hasSharedScans;
+
   private boolean isHeld;
   private long lastNumber;
 
@@ -73,8 +73,6 @@ public final class PagedQuery {
     this.world = process.world;
     this.request = request;
     this.listener = listener;
-    // The other queries search as in a ring with a node of version 0.2.
-    hasSharedScans = world.random.chance(800);
   }
 
   /** Begins a query whose scans last until a cleanup while members change. It waits for them. */
@@ -107,8 +105,7 @@ public final class PagedQuery {
           return reach.suspected().contains(node) ? Standing.SUSPECTED : Standing.UNREACHABLE;
         },
         catalog.mayHaveNewReplicas(bucket, machine.wallMillis()),
-        FilledReplicas.count(Scope.of(bucket), catalog, process.repair.sessions.raised()),
-        hasSharedScans);
+        FilledReplicas.count(Scope.of(bucket), catalog, process.repair.sessions.raised()));
   }
 
   private final class Page implements QueryEffect.Shell {

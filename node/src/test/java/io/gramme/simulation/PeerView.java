@@ -6,6 +6,7 @@ import io.gramme.cluster.liveness.OwnDisk;
 import io.gramme.cluster.liveness.PeerEndpoints;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.liveness.ProbeAnswer;
+import io.gramme.core.model.BuildVersion;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.Ring;
@@ -173,7 +174,7 @@ public final class PeerView implements OwnDisk, ReapMarks.Disk {
         peer.ring().version().epoch(),
         RingIdentity.NONE,
         FormatVersions.OURS,
-        "",
+        BuildVersion.OURS.number(),
         Set.of(),
         peer.directory.mark,
         peer.disks.isEmptied(),

@@ -53,7 +53,6 @@ final class Reaper {
   private RunningReaps.Members members() {
     return new RunningReaps.Members(
         process.peers.reachable(),
-        node -> true,
         process::send,
         (member, count) -> process.send(member, there -> there.hints.receive(count)),
         (member, mark) -> process.send(member, there -> there.reaper.marks.accept(mark)));

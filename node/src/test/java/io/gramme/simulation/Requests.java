@@ -2,7 +2,6 @@ package io.gramme.simulation;
 
 import io.gramme.cluster.liveness.Lateness;
 import io.gramme.core.causality.HybridClock;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.request.consensus.ChangeKinds;
 import io.gramme.request.consensus.ConsensusHost;
@@ -143,11 +142,6 @@ final class Requests implements ConsensusHost, RequestActors<Requests.Actor> {
     return process.machine.isParticipant()
         ? Optional.of(ReplicaSet.of(process.machine.ring(), partition, n))
         : Optional.empty();
-  }
-
-  @Override
-  public boolean supports(NodeId peer, Feature feature) {
-    return true;
   }
 
   @Override

@@ -69,9 +69,6 @@ public final class Scenario {
   /** Whether most buckets have strict quorums, and an {@code n_val} above the N of the ring. */
   public boolean hasFurtherReplicas;
 
-  /** Whether the nodes choose their coordinators as during an upgrade. */
-  public boolean hasEarlierVersion;
-
   /** The network while faults happen, and during a {@link Fault#STORM}. */
   public Network.Conditions network = Network.Conditions.GOOD;
 
@@ -153,7 +150,6 @@ public final class Scenario {
     keepsRemovedNodes = seed % 7 < 4;
     shrinksBelowN = seed % 5 == 0;
     hasFurtherReplicas = seed % 13 < 2;
-    hasEarlierVersion = seed % 11 == 0;
     pageBytes = seed % 4 == 0 ? 300 : 1 << 18;
   }
 

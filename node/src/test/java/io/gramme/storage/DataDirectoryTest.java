@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.model.Durability;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Partitions;
 import io.gramme.storage.engine.DirectoryRefusedException;
@@ -436,23 +435,32 @@ class DataDirectoryTest {
   void refusesOtherDiskFormat() throws IOException {
     open(data, SETTINGS).close();
     Path identity = data.resolve("identity");
-    Files.writeString(identity, Files.readString(identity).replace("format=1", "format=99"));
+    Files.writeString(identity, Files.readString(identity).replace("format=5", "format=99"));
     assertThatThrownBy(() -> open(data, SETTINGS))
         .isInstanceOf(DirectoryRefusedException.class)
         .hasMessageContaining("format 99")
-        .hasMessageContaining("supports only formats 1 to " + Feature.LATEST_FORMAT);
+        .hasMessageContaining("supports only formats 1 to 5");
   }
 
-  /** Released versions support only format 1. */
   @Test
-  void keepsFormatWithDataTypes() throws IOException {
-    DataDirectory first = reopened(SETTINGS);
-    assertThat(first.format()).isEqualTo(1);
-    first.raiseFormat(Feature.DATA_TYPES.format());
-    first.raiseFormat(Feature.USERS.format());
-    assertThat(Files.readString(data.resolve("identity"))).startsWith("format=2\n");
-    assertThat(reopened(SETTINGS).format()).isEqualTo(2);
-    assertThat(Files.readString(data.resolve("identity"))).startsWith("format=2\n");
+  void raisesFirstFormatAtStart() throws IOException {
+    Path identity = Files.createDirectories(data).resolve("identity");
+    Files.writeString(
+        identity,
+        """
+        format=1
+        node=ann
+        directory=0000000000000009
+        starts=2
+        incarnation=0000000000000007
+        clean=true
+        suspect=false
+        boot=monday
+        checksum=7f8dcef8
+        """);
+
+    assertThat(reopened(SETTINGS).directoryId()).isEqualTo("0000000000000009");
+    assertThat(Files.readString(identity)).startsWith("format=5\n");
   }
 
   @Test

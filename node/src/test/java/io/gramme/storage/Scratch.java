@@ -91,7 +91,6 @@ public record Scratch(Path path) implements AutoCloseable {
     DurableFile file = new DurableFile(data.resolve("identity"));
     Identity clean = Identity.readFrom(file);
     new Identity(
-            Identity.FIRST_FORMAT,
             clean.node(),
             clean.directory(),
             clean.startCount(),

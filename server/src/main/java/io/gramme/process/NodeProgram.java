@@ -19,7 +19,6 @@ import io.gramme.http.HttpPorts;
 import io.gramme.http.HttpSettings;
 import io.gramme.http.probe.HttpPeerProbe;
 import io.gramme.http.probe.PeerClocks;
-import io.gramme.http.probe.PeerVersions;
 import io.gramme.http.probe.RingHttpClient;
 import io.gramme.http.probe.RingProbe;
 import io.gramme.node.Node;
@@ -146,7 +145,6 @@ public final class NodeProgram {
       RingHttpClient client = new RingHttpClient(probe);
       PeerClocks clocks = new PeerClocks();
       SteadyClock clock = Node.clock(config, clocks::latest);
-      PeerVersions versions = new PeerVersions(http.operators());
       ReloadedSettings reload = new ReloadedSettings(config, Configuration::loadChecked);
       FrontEnd frontEnd =
           new FrontEnd(reload, clocks, probe, certificates, new HttpPorts(), pb, redis);
@@ -156,12 +154,7 @@ public final class NodeProgram {
             Node.start(
                 reload.current(),
                 new Node.PeerClients(
-                    new RingProbe(probe, clocks, versions),
-                    client,
-                    client,
-                    client,
-                    clock,
-                    protection),
+                    new RingProbe(probe, clocks), client, client, client, clock, protection),
                 FrontEnd.CHANGE_KINDS);
         LogSettings.name(node.services().admin().self().id());
         frontEnd.open(node);

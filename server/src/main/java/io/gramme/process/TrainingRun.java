@@ -9,7 +9,6 @@ import io.gramme.http.HttpSettings;
 import io.gramme.http.exchange.Status;
 import io.gramme.http.probe.HttpPeerProbe;
 import io.gramme.http.probe.PeerClocks;
-import io.gramme.http.probe.PeerVersions;
 import io.gramme.http.probe.RingHttpClient;
 import io.gramme.http.probe.RingProbe;
 import io.gramme.node.Node;
@@ -133,12 +132,11 @@ public final class TrainingRun {
     RingHttpClient client = new RingHttpClient(probe);
     PeerClocks clocks = new PeerClocks();
     HttpSettings http = HttpSettings.from(config);
-    PeerVersions versions = new PeerVersions(http.operators());
     Node node =
         Node.start(
             config,
             new Node.PeerClients(
-                new RingProbe(probe, clocks, versions),
+                new RingProbe(probe, clocks),
                 client,
                 client,
                 client,

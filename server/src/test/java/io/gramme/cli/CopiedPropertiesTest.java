@@ -31,7 +31,6 @@ class CopiedPropertiesTest {
   static void start() throws Exception {
     source = LocalRing.create(folder.resolve("source"), 2, 4);
     source.createType("shop", "'gramme_changes':true");
-    // The first such type makes the ring create gramme-expiry, which the copy also contains.
     for (String type : List.of("carts", "visits"))
       source.createType(type, "'datatype':'map','gramme_expires_in':60,'gramme_changes':true");
     source.configure(ORDERS, "'gramme_expires_in':0,'pw':2");

@@ -206,7 +206,6 @@ class DataTypeMessagesTest {
     assertThat(pb.call(52, oldRead("old"), 53, CounterResponse.parser()).getValue()).isEqualTo(3);
     assertThat(List.of(node.get(counter).body(), node.get(value).body())).containsOnly("3");
     assertThat(node.get("/buckets/old/keys?keys=true").body()).contains('"' + key + '"');
-    assertThat(node.get("/types").body()).contains("gramme-counters");
     for (String body : List.of("", "abc", "1.5", "9223372036854775808"))
       assertThat(node.post(counter, body).statusCode()).as(body).isEqualTo(400);
   }

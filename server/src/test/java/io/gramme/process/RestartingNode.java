@@ -6,10 +6,8 @@ import io.gramme.config.Configuration;
 import io.gramme.config.RedisSettings;
 import io.gramme.core.causality.SteadyClock;
 import io.gramme.http.HttpPorts;
-import io.gramme.http.HttpSettings;
 import io.gramme.http.probe.HttpPeerProbe;
 import io.gramme.http.probe.PeerClocks;
-import io.gramme.http.probe.PeerVersions;
 import io.gramme.http.probe.RingHttpClient;
 import io.gramme.http.probe.RingProbe;
 import io.gramme.node.Node;
@@ -64,8 +62,7 @@ public final class RestartingNode {
 
   private synchronized void start() {
     RingHttpClient client = new RingHttpClient(probe);
-    PeerVersions versions = new PeerVersions(HttpSettings.from(config).operators());
-    RingProbe peers = new RingProbe(probe, clocks, versions);
+    RingProbe peers = new RingProbe(probe, clocks);
     node =
         Node.start(
             config,

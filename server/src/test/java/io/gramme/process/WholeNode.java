@@ -10,13 +10,10 @@ import io.gramme.config.Configuration;
 import io.gramme.config.RedisSettings;
 import io.gramme.core.causality.SteadyClock;
 import io.gramme.core.model.Endpoint;
-import io.gramme.core.model.Host;
 import io.gramme.http.HttpPorts;
 import io.gramme.http.HttpSettings;
-import io.gramme.http.OperatorPort;
 import io.gramme.http.probe.HttpPeerProbe;
 import io.gramme.http.probe.PeerClocks;
-import io.gramme.http.probe.PeerVersions;
 import io.gramme.http.probe.RingHttpClient;
 import io.gramme.http.probe.RingProbe;
 import io.gramme.node.Node;
@@ -158,8 +155,7 @@ public final class WholeNode {
 
   /** The probe with which the node reads its peers. */
   RingProbe ringProbe() {
-    return new RingProbe(
-        probe, clocks, new PeerVersions(new OperatorPort(new Host("127.0.0.1"), 0)));
+    return new RingProbe(probe, clocks);
   }
 
   /**

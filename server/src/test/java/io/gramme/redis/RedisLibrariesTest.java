@@ -57,7 +57,6 @@ class RedisLibrariesTest {
   @BeforeEach
   void empty() {
     server.interceptor = RunningRedisServer.NONE;
-    server.http.buckets.overwritingMembers = List.of();
     assertThat(other.call("FLUSHDB")).isEqualTo("+OK");
   }
 
@@ -194,17 +193,5 @@ class RedisLibrariesTest {
       assertThat(refusals(each) - earlier.next())
           .as("%s", each)
           .isEqualTo(each == expected ? 1 : 0);
-  }
-
-  @Test
-  void refusesSortedSetsBesideAnEarlierVersion() {
-    server.http.buckets.overwritingMembers = List.of("bob");
-    assertThat(
-            redis.calls(
-                "ZADD k 1 a",
-                "EVAL redis.call('zadd','k',1,'a') 1 k",
-                "EVAL redis.call('time') 1 k"))
-        .allMatch(it -> it.contains("finish the upgrade"));
-    assertThat(redis.call("INCR k")).isEqualTo(":1");
   }
 }

@@ -2,7 +2,6 @@ package io.gramme.http.bucket;
 
 import io.gramme.api.buckets.PropertyOutcome;
 import io.gramme.core.model.Excerpt;
-import io.gramme.documents.ErrorReason;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Warnings;
 import java.util.LinkedHashMap;
@@ -32,7 +31,6 @@ public record ChangeResponse(PropertyOutcome outcome) {
     String text = notStored.sentence() + "\n";
     return switch (notStored.reason()) {
       case CONFLICT -> Response.text(409, text);
-      case NEEDS_UPGRADE -> Response.text(409, text).because(ErrorReason.NEEDS_UPGRADE);
       case TOO_LARGE -> Response.text(413, text);
       case NOT_ENCODABLE -> Response.text(400, text);
       case DISK_FULL -> Response.text(507, text);

@@ -80,7 +80,7 @@ public final class RecordsResource {
       Blob names =
           request.isRead() ? request.query().base64("names").orElse(Blob.EMPTY) : request.body();
       List<Key> requested = RecordPage.requestedKeys(path.toBucket(), names);
-      List<Key> keys = requested.subList(0, Math.min(requested.size(), bulk.maxKeys()));
+      List<Key> keys = requested.subList(0, Math.min(requested.size(), RecordBatch.MAX_ITEMS));
       ReadOptions options = optionsFor(path.toBucket());
       long nowMillis = store.nowMillis();
       if (keys.size() < MIN_BULK_KEYS) return read(request, keys, options, Map.of(), nowMillis);

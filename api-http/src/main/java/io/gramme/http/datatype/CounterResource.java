@@ -21,14 +21,13 @@ import io.gramme.http.object.RefusalResponse;
 import io.gramme.http.object.StateTag;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.WriteOptions;
-import io.gramme.service.data.Buckets;
 import io.gramme.service.data.KeyValue;
 import java.math.BigInteger;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Riak's old counters: {@code /buckets/B/counters/K}. Thread-safe. */
-public record CounterResource(KeyValue store, Buckets buckets, Limits limits) {
+public record CounterResource(KeyValue store, Limits limits) {
 
   private static final Pattern INTEGER = Pattern.compile("[+-]?[0-9]{1,19}");
   private static final String NO_AMOUNT = "the body is one 64-bit integer, such as 5 or -3\n";
@@ -40,7 +39,7 @@ public record CounterResource(KeyValue store, Buckets buckets, Limits limits) {
       Request request, BucketPath path, BucketProperties properties, Segment name) {
     Optional<Response> problem = DataTypeResource.keyProblem(name);
     if (problem.isPresent()) return DeferredResponse.now(problem.get());
-    var key = new DataTypeKey(store, buckets, new Key(path.toBucket(), name.bytes()), properties);
+    var key = new DataTypeKey(store, new Key(path.toBucket(), name.bytes()), properties);
     Parameters parameters = new Parameters(request, properties.replicas(), limits);
     return switch (request.method()) {
       case "GET", "HEAD" -> read(request, key, parameters);

@@ -24,7 +24,6 @@ import io.gramme.http.object.StateTag;
 import io.gramme.http.object.WriteHeader;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.WriteOptions;
-import io.gramme.service.data.Buckets;
 import io.gramme.service.data.KeyValue;
 import java.util.List;
 import java.util.Optional;
@@ -46,11 +45,11 @@ public final class DataTypeResource {
           "X-Riak-If-Not-Modified");
 
   private final KeyValue store;
-  private final Buckets buckets;
+
   private final Limits limits;
 
-  public DataTypeResource(KeyValue store, Buckets buckets, Limits limits) {
-    this.buckets = buckets;
+  public DataTypeResource(KeyValue store, Limits limits) {
+
     this.store = store;
     this.limits = limits;
   }
@@ -103,7 +102,7 @@ public final class DataTypeResource {
   }
 
   private DataTypeKey key(BucketPath path, Blob name, BucketProperties properties) {
-    return new DataTypeKey(store, buckets, new Key(path.toBucket(), name), properties);
+    return new DataTypeKey(store, new Key(path.toBucket(), name), properties);
   }
 
   private DeferredResponse read(Request request, DataTypeKey key, boolean hasContextHeader) {

@@ -47,10 +47,8 @@ record DataTypeResponse(DataType type, boolean hasContext, LongSupplier nowMilli
       return Response.noContent(contentType);
     if (outcome instanceof UpdateOutcome.NotRepeated repeat)
       return Response.text(400, repeat.sentence() + "\n").because(ErrorReason.NOT_REPEATED);
-    if (outcome instanceof UpdateOutcome.NotPermitted notPermitted) {
-      Response conflict = Response.text(409, notPermitted.sentence());
-      return notPermitted.needsUpgrade() ? conflict.because(ErrorReason.NEEDS_UPGRADE) : conflict;
-    }
+    if (outcome instanceof UpdateOutcome.NotPermitted notPermitted)
+      return Response.text(409, notPermitted.sentence());
     UpdateOutcome.Refused refused = (UpdateOutcome.Refused) outcome;
     RefusalResponse refusal = new RefusalResponse(refused.why());
     return refused.isRepeatable() ? refusal.response() : refusal.responseToIncrement();

@@ -19,14 +19,13 @@ import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.Trace;
 import io.gramme.request.coordination.WriteOptions;
-import io.gramme.service.data.Buckets;
 import io.gramme.service.data.KeyValue;
 import io.gramme.service.data.RenewalOutcome;
 import java.util.List;
 import java.util.Optional;
 
 /** The method PATCH of one key: renewals, merge patches and increments. Thread-safe. */
-public record PatchResource(KeyValue store, Buckets buckets, Limits limits) {
+public record PatchResource(KeyValue store, Limits limits) {
 
   private static final String OF_DATA_TYPE =
       "the bucket has a datatype; send an update to /types/TYPE/buckets/BUCKET/datatypes/KEY, where X-Gramme-Expires-In extends the TTL";
@@ -79,12 +78,6 @@ public record PatchResource(KeyValue store, Buckets buckets, Limits limits) {
     if (parameters.problem().isPresent()) return DeferredResponse.now(parameters.problem().get());
     if (WriteConditions.of(request).hasAny() || request.header(ParsedWrite.CONTEXT).isPresent())
       return DeferredResponse.now(Response.text(400, WITH_CONDITION));
-    List<String> members = buckets.membersWithoutPatch();
-    if (!members.isEmpty())
-      return conflict(
-          "these members have a version whose deletes a renewal could undo, or an unknown one; upgrade or start them: "
-              + String.join(", ", members),
-          ErrorReason.NEEDS_UPGRADE);
     return DeferredResponse.later(
         store.renew(key, reading, writing), outcome -> renewed(request, path, outcome));
   }

@@ -9,7 +9,6 @@ import io.gramme.documents.Documents;
 import io.gramme.documents.Rejection;
 import io.gramme.documents.RingExchange;
 import io.gramme.documents.overview.MemberReport;
-import io.gramme.http.exchange.Status;
 import io.gramme.http.probe.HttpPeerProbe.PeerResponse;
 import io.gramme.service.Introduction;
 import io.gramme.service.overview.MemberClient;
@@ -93,14 +92,7 @@ public record RingHttpClient(HttpPeerProbe http)
   @Override
   public CompletionStage<Optional<MemberReport>> report(String hostAndPort, NodeId asker) {
     return http.get(hostAndPort, REPORT + "?from=" + asker)
-        .thenApply(response -> response.flatMap(RingHttpClient::reportOf));
-  }
-
-  /** An earlier version does not have the path. */
-  private static Optional<MemberReport> reportOf(PeerResponse response) {
-    return response.status() == Status.NOT_FOUND
-        ? Optional.of(MemberReport.NONE)
-        : response.document(MemberReport.class);
+        .thenApply(response -> response.flatMap(it -> it.document(MemberReport.class)));
   }
 
   @Override

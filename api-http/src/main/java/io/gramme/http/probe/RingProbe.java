@@ -18,10 +18,8 @@ import org.apache.pekko.actor.AddressFromURIString;
  *
  * @param http the HTTP client
  * @param clocks receives the time of each peer
- * @param versions receives each response of a peer
  */
-public record RingProbe(HttpPeerProbe http, PeerClocks clocks, PeerVersions versions)
-    implements PeerProbe {
+public record RingProbe(HttpPeerProbe http, PeerClocks clocks) implements PeerProbe {
 
   @Override
   public CompletionStage<Optional<ProbeAnswer>> probe(
@@ -46,7 +44,6 @@ public record RingProbe(HttpPeerProbe http, PeerClocks clocks, PeerVersions vers
                     millis,
                     self.clockJumpMillis(),
                     self.clockConfirmed().orElse(false)));
-    versions.check(peer, self);
   }
 
   /** Converts a response. Empty if the node is still starting, or if it is not a Gramme node. */
@@ -79,11 +76,11 @@ public record RingProbe(HttpPeerProbe http, PeerClocks clocks, PeerVersions vers
     }
   }
 
-  /** The reap mark of the peer. Earlier versions have none. */
+  /** The reap mark of the peer. A peer without one is rejected for its version. */
   private static ReapMark mark(NodeSelf.Cluster cluster) {
     return cluster
         .reapMark()
         .flatMap(stored -> cluster.reapMarkAgreed().map(agreed -> new ReapMark(stored, agreed)))
-        .orElse(ReapMark.UNKNOWN);
+        .orElse(ReapMark.NEW);
   }
 }

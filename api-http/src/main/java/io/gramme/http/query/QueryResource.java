@@ -1,6 +1,5 @@
 package io.gramme.http.query;
 
-import io.gramme.api.keys.RefusalText;
 import io.gramme.api.limits.ByteBudget;
 import io.gramme.api.limits.Limits;
 import io.gramme.api.query.ClientQuery;
@@ -8,7 +7,6 @@ import io.gramme.api.query.InvalidQueryException;
 import io.gramme.api.query.QueryPages;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.quorum.Quorum;
-import io.gramme.documents.ErrorReason;
 import io.gramme.http.batch.KeyResults;
 import io.gramme.http.batch.KeyWindows;
 import io.gramme.http.exchange.DeferredResponse;
@@ -18,10 +16,8 @@ import io.gramme.http.exchange.Route;
 import io.gramme.http.object.KeyDocument;
 import io.gramme.http.object.Parameters;
 import io.gramme.http.object.RefusalResponse;
-import io.gramme.service.data.Buckets;
 import io.gramme.service.data.KeyValue;
 import io.gramme.service.query.Queries;
-import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -31,12 +27,12 @@ public final class QueryResource {
 
   private static final String METHODS = "GET, HEAD";
 
-  /** Earlier versions ignore the order, so a client needs this confirmation. */
+  /** The client of 0.6.0 needs this confirmation of the order. */
   private static final String ORDER = "X-Gramme-Order";
 
   private final Queries queries;
   private final EmptyResults empty;
-  private final Buckets buckets;
+
   private final KeyValue store;
   private final KeyWindows windows;
   private final Limits limits;
@@ -46,15 +42,11 @@ public final class QueryResource {
    * @param responses the memory budget for responses
    */
   public QueryResource(
-      Queries queries,
-      Buckets buckets,
-      KeyValue store,
-      KeyWindows windows,
-      Limits limits,
-      ByteBudget responses) {
+      Queries queries, KeyValue store, KeyWindows windows, Limits limits, ByteBudget responses) {
+
     this.queries = queries;
     this.empty = new EmptyResults(queries);
-    this.buckets = buckets;
+
     this.store = store;
     this.windows = windows;
     this.limits = limits;
@@ -89,11 +81,6 @@ public final class QueryResource {
     ClientQuery query = parameters.fields(route).in(route.bucket().toBucket(), props.indexes());
     QueryPages pages = new QueryPages(queries, query, readQuorum, parameters.timeout(limits));
     boolean isDescending = query.query().range().isDescending();
-    List<String> lacking = isDescending ? buckets.membersWithoutDescendingQueries() : List.of();
-    if (!lacking.isEmpty())
-      return DeferredResponse.now(
-          Response.text(409, RefusalText.lacking("order=desc", lacking) + "\n")
-              .because(ErrorReason.NEEDS_UPGRADE));
     ResultForm form = new ResultForm(query, parameters.isSet("encoded"));
     return results(request, route, props, pages, form)
         .beforeSending(

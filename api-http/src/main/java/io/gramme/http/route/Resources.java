@@ -73,15 +73,10 @@ public record Resources(
     KeyWindows windows = new KeyWindows(memory.responses());
     return new Resources(
         services,
-        KeyResources.of(services.store(), services.buckets(), limits),
+        KeyResources.of(services.store(), limits),
         new ListingResource(services.listing(), limits, memory.responses()),
         new QueryResource(
-            services.queries(),
-            services.buckets(),
-            services.store(),
-            windows,
-            limits,
-            memory.responses()),
+            services.queries(), services.store(), windows, limits, memory.responses()),
         new ChangesResource(services.feeds(), services.store()::nowMillis, limits),
         new RecordsResource(services.store(), services.bulk(), services.admin(), limits, windows),
         new RangesResource(services.bulk(), memory.responses()),

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.gramme.cluster.liveness.FormatVersions;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.ringstate.SeedClient;
+import io.gramme.core.model.BuildVersion;
 import io.gramme.core.model.Endpoint;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.plan.Change;
@@ -175,10 +176,11 @@ class RingHttpClientTest {
 
   @Test
   void readsIntroductionOfNode() {
-    Introduction ann = new Introduction(ANN, 0, FormatVersions.OURS);
+    Introduction ann = new Introduction(ANN, 0, FormatVersions.OURS, BuildVersion.OURS.number());
     ObjectNode self = (ObjectNode) Documents.tree(ANN.document());
     nextBody =
         self.put("ring_epoch", 0)
+            .put("version", ann.version())
             .set("formats", Documents.tree(ann.formats().document()))
             .toString();
     assertThat(of(client.meet(endpoint))).contains(ann);

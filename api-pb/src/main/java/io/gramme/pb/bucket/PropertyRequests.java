@@ -103,7 +103,7 @@ public record PropertyRequests(Call call) {
 
   private static RequestOutcome outcome(PropertyOutcome.Reason reason) {
     return switch (reason) {
-      case CONFLICT, NEEDS_UPGRADE -> RequestOutcome.CONFLICT;
+      case CONFLICT -> RequestOutcome.CONFLICT;
       case TOO_LARGE, NOT_ENCODABLE -> RequestOutcome.REFUSED;
       case DISK_FULL -> RequestOutcome.FAILED;
       case UNCONFIRMED -> RequestOutcome.UNAVAILABLE;

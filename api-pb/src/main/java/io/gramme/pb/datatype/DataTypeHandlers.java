@@ -137,7 +137,6 @@ public final class DataTypeHandlers {
   }
 
   static DataTypeKey key(Call call, NamedBucket bucket, Key key) {
-    return new DataTypeKey(
-        call.services().store(), call.services().buckets(), key, bucket.properties());
+    return new DataTypeKey(call.services().store(), key, bucket.properties());
   }
 }

@@ -6,7 +6,6 @@ import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Expiry;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.Value;
 import io.gramme.core.patch.ChangeTime;
@@ -35,10 +34,8 @@ import java.util.Set;
  * @param key the name of the key
  * @param lifetime that of the bucket
  * @param maxValueBytes the size of a string, or of a whole hash or set
- * @param kind {@link Feature#SORTED_SETS} if all members have it, else {@link Feature#REDIS}
  */
-public record Batch(
-    Feature kind, Blob key, Lifetime lifetime, int maxValueBytes, List<Task> tasks) {
+public record Batch(Blob key, Lifetime lifetime, int maxValueBytes, List<Task> tasks) {
 
   /** The size of the reply to a command or a block. */
   public static final long MAX_REPLY_BYTES = 16 << 20;
@@ -87,16 +84,15 @@ public record Batch(
                 && end.hasPassed(now.nowMillis())
             ? now.withMillis(end.millis() - 1)
             : now;
-    boolean hasSortedSets = kind == Feature.SORTED_SETS;
+
     Optional<Value> value = found.map(it -> Hold.at(it, now));
     long maxReplyBytes = tasks.size() > 1 && canWrite() ? SHARED_BYTES : MAX_REPLY_BYTES;
     List<Task.Result> results = new ArrayList<>();
     long workBytes = 0;
     long replyBytes = 0;
     for (Task task : tasks) {
-      if (hasSortedSets && Hold.delays(task, value)) break;
-      var context =
-          new KeyContext(key, time, task.permissions(), lifetime, maxValueBytes, hasSortedSets);
+      if (Hold.delays(task, value)) break;
+      var context = new KeyContext(key, time, task.permissions(), lifetime, maxValueBytes);
       Run run = run(task, value, context);
       workBytes += run.workBytes();
       replyBytes += run.replyBytes();
@@ -160,13 +156,12 @@ public record Batch(
                     .writeList(tasks, task -> task.writeTo(out))));
   }
 
-  static Batch decode(Feature kind, Blob bytes) {
+  static Batch decode(Blob bytes) {
     ByteReader in = ByteReader.of(bytes.bytes());
     int format = in.readByte();
     if (format != FORMAT) throw new MalformedBytesException("unknown format of commands " + format);
     Batch batch =
         new Batch(
-            kind,
             in.readBlob(),
             new Lifetime(in.readVarLong()),
             in.readVarInt(),

@@ -5,7 +5,6 @@ import io.gramme.core.codec.ByteReader;
 import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.Blob;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.Value;
 import io.gramme.core.patch.ChangeKind;
 import io.gramme.core.patch.ChangeTime;
@@ -17,11 +16,16 @@ import java.util.Optional;
 
 /**
  * The kinds of change whose bytes are a {@link Batch}, and whose reply has those of its tasks.
- * {@link Feature#REDIS} is that of a ring with version 0.4.0, whose replies have no refusals.
+ *
+ * @param hasRefusals whether the reply names the refused commands
  */
-public record RedisKind(Feature feature) implements ChangeKind {
-  public static final List<ChangeKind> ALL =
-      List.of(new RedisKind(Feature.REDIS), new RedisKind(Feature.SORTED_SETS));
+public record RedisKind(String name, boolean hasRefusals) implements ChangeKind {
+
+  /** The kind that this version sends. */
+  public static final RedisKind OURS = new RedisKind("sorted_sets", true);
+
+  /** Version 0.6.0 sends the second kind while it does not know the features of a member. */
+  public static final List<ChangeKind> ALL = List.of(OURS, new RedisKind("redis", false));
 
   /** A node sends one batch of a key at a time. */
   @Override
@@ -31,14 +35,17 @@ public record RedisKind(Feature feature) implements ChangeKind {
 
   @Override
   public Result apply(Blob bytes, Optional<Value> value, ChangeTime time) {
-    Batch.Applied applied = Batch.decode(feature, bytes).applyTo(value, time);
+    Batch.Applied applied = Batch.decode(bytes).applyTo(value, time);
     byte[] results =
         ByteWriter.bytesOf(out -> out.writeList(applied.results(), each -> write(each, out)));
     return new Result(applied.value(), Blob.wrap(results));
   }
 
-  /** The {@linkplain Batch.Applied#results results} in the reply of a change. */
-  public List<Task.Result> results(Blob bytes) {
+  /**
+   * The {@linkplain Batch.Applied#results results} in the reply of a change of the kind {@link
+   * #OURS}.
+   */
+  public static List<Task.Result> results(Blob bytes) {
     return ByteReader.of(bytes.bytes())
         .readList(
             in ->
@@ -48,8 +55,8 @@ public record RedisKind(Feature feature) implements ChangeKind {
                     readRefused(in)));
   }
 
-  private List<RefusedCommand> readRefused(ByteReader in) {
-    if (feature == Feature.REDIS) return List.of();
+  private static List<RefusedCommand> readRefused(ByteReader in) {
+
     return in.readList(
         it ->
             new RefusedCommand(
@@ -59,7 +66,7 @@ public record RedisKind(Feature feature) implements ChangeKind {
   private void write(Task.Result result, ByteWriter out) {
     writeAll(result.replies(), out);
     out.writeByte(Task.bitsOf(result.callNeeds()));
-    if (feature != Feature.REDIS)
+    if (hasRefusals)
       out.writeList(result.refused(), it -> out.writeText(it.reason().name()).writeText(it.name()));
   }
 

@@ -14,12 +14,6 @@ import java.util.Set;
  * @param lifetime that of a key that is created or replaced without one; not {@link
  *     Lifetime#DEFAULT}
  * @param maxValueBytes the size of a string, or of a whole hash or set
- * @param hasSortedSets whether all members have that feature
  */
 public record KeyContext(
-    Blob key,
-    ChangeTime time,
-    Set<Permission> permissions,
-    Lifetime lifetime,
-    int maxValueBytes,
-    boolean hasSortedSets) {}
+    Blob key, ChangeTime time, Set<Permission> permissions, Lifetime lifetime, int maxValueBytes) {}

@@ -102,13 +102,6 @@ public final class Refusals {
     return Optional.of(name).filter(it -> REASONS.containsKey(it) || KeyCommands.has(it));
   }
 
-  /** The error for a command that a member of an earlier version could not run. */
-  public static CommandException untilUpgrade() {
-    return CommandException.refused(
-        Reason.RING,
-        "sorted sets, and TIME in scripts, need version 0.5.0 on all members; finish the upgrade");
-  }
-
   /** The reason why a script cannot call a command that is no function of its key. */
   public static String inScript(Command command) {
     return REASONS.getOrDefault(command.name(), "a script calls only the commands for one key");

@@ -28,7 +28,6 @@ final class SortedSetCommands {
   private SortedSetCommands() {}
 
   static Step add(Command command, KeyState key) throws CommandException {
-    if (!key.context().hasSortedSets()) throw Refusals.untilUpgrade();
     Set<String> options = new HashSet<>();
     int first = 2;
     while (first < command.size() && OPTIONS.contains(command.option(first)))

@@ -2,7 +2,6 @@ package io.gramme.redis.keys;
 
 import io.gramme.api.access.Requester;
 import io.gramme.core.model.Bucket;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.Value;
@@ -11,7 +10,6 @@ import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.change.Batch;
 import io.gramme.redis.change.RedisKind;
 import io.gramme.redis.change.Task;
-import io.gramme.redis.command.Refusals;
 import io.gramme.redis.keys.KeyQueue.Taken;
 import io.gramme.redis.keys.KeyQueue.Waiting;
 import io.gramme.redis.resp.Reply;
@@ -34,7 +32,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 
@@ -70,7 +67,6 @@ public final class KeyQueues {
   private final KeyValue store;
   private final Function<Bucket, Lifetime> lifetimes;
   private final IntSupplier maxValueBytes;
-  private final BooleanSupplier hasSortedSets;
 
   /** A key has a queue while one of its batches runs. Only the map's functions use a queue. */
   private final Map<Key, KeyQueue<CompletableFuture<Task.Result>>> queues =
@@ -79,14 +75,10 @@ public final class KeyQueues {
   /**
    * @param lifetimes the current lifetime of each bucket
    * @param maxValueBytes the current limit of a value
-   * @param hasSortedSets whether all members have that feature now
    */
   public KeyQueues(
-      KeyValue store,
-      Function<Bucket, Lifetime> lifetimes,
-      IntSupplier maxValueBytes,
-      BooleanSupplier hasSortedSets) {
-    this.hasSortedSets = hasSortedSets;
+      KeyValue store, Function<Bucket, Lifetime> lifetimes, IntSupplier maxValueBytes) {
+
     this.store = store;
     this.lifetimes = lifetimes;
     this.maxValueBytes = maxValueBytes;
@@ -94,10 +86,6 @@ public final class KeyQueues {
 
   /** Adds a task, before it returns. */
   public CompletionStage<Task.Result> run(Key key, Task task, Requester client) {
-    // A member of an earlier version would run the rest of a block, and report no refusal.
-    if (!hasSortedSets.getAsBoolean()
-        && task.commands().stream().anyMatch(it -> it.name().equals("zadd")))
-      return CompletableFuture.completedStage(Task.Result.failed(Refusals.untilUpgrade().reply()));
     if (task.bytes() > MAX_TASK_BYTES) return CompletableFuture.completedStage(TOO_LARGE);
     var next = new Waiting<>(task, client, System.nanoTime(), new CompletableFuture<Task.Result>());
     AtomicBoolean isFirst = new AtomicBoolean();
@@ -159,12 +147,11 @@ public final class KeyQueues {
   }
 
   private CompletionStage<List<Task.Result>> send(Key key, List<Task> tasks) {
-    Feature kind = hasSortedSets.getAsBoolean() ? Feature.SORTED_SETS : Feature.REDIS;
     Batch batch =
-        new Batch(kind, key.name(), lifetimes.apply(key.bucket()), maxValueBytes.getAsInt(), tasks);
+        new Batch(key.name(), lifetimes.apply(key.bucket()), maxValueBytes.getAsInt(), tasks);
     if (!batch.canWrite()) return store.get(key, READING).thenApply(read -> onRead(batch, read));
     return store
-        .change(key, KeyOperation.Change.shared(kind, batch.encoded()), WRITING)
+        .change(key, KeyOperation.Change.shared(RedisKind.OURS.name(), batch.encoded()), WRITING)
         .thenApply(decision -> onDecision(batch, decision))
         .thenCompose(KeyQueues::pauseIfHeld);
   }
@@ -183,8 +170,7 @@ public final class KeyQueues {
 
   /** Only a task that runs alone can have a reply that is too large for a change. */
   private static List<Task.Result> onDecision(Batch batch, Decision decision) {
-    if (decision instanceof Decision.Changed changed)
-      return new RedisKind(batch.kind()).results(changed.reply());
+    if (decision instanceof Decision.Changed changed) return RedisKind.results(changed.reply());
     Refusal why = ((Decision.Refused) decision).why();
     return failed(
         why instanceof Refusal.ObjectTooLarge ? 1 : batch.tasks().size(), Failures.ofWrite(why));

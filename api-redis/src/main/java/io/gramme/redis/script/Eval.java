@@ -118,7 +118,6 @@ public record Eval(Command command) {
     }
 
     private Reply time() {
-      if (!context.hasSortedSets()) return Refusals.untilUpgrade().reply();
       if (micros.isEmpty()) micros = OptionalLong.of(context.time().uniqueMicros());
       return Reply.time(micros.getAsLong());
     }

@@ -1,13 +1,14 @@
 package io.gramme.redis.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.gramme.core.causality.NodeTime;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Expiry;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.Value;
+import io.gramme.core.patch.ChangeKind;
 import io.gramme.core.patch.ChangeTime;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.Reply;
@@ -33,7 +34,7 @@ class BatchTest {
   }
 
   private static Batch batch(Task... tasks) {
-    return new Batch(Feature.SORTED_SETS, Blob.utf8("k"), new Lifetime(5), 1 << 20, List.of(tasks));
+    return new Batch(Blob.utf8("k"), new Lifetime(5), 1 << 20, List.of(tasks));
   }
 
   private static Optional<Value> valueOf(int bytes) {
@@ -45,8 +46,10 @@ class BatchTest {
     Blob change = batch(task("INCR k", "GET k")).encoded();
     assertThat(HexFormat.of().formatHex(change.bytes()))
         .isEqualTo("01016b058080400107020204494e4352016b0203474554016b");
-    assertThat(new RedisKind(Feature.REDIS).apply(change, Optional.empty(), TIME).reply().text())
-        .isEqualTo("\1\2:\1$\0011\0");
+    assertThat(RedisKind.ALL)
+        .extracting(ChangeKind::name, it -> it.apply(change, Optional.empty(), TIME).reply().text())
+        .containsExactly(
+            tuple("sorted_sets", "\1\2:\1$\0011\0\0"), tuple("redis", "\1\2:\1$\0011\0"));
   }
 
   @Test
@@ -65,11 +68,8 @@ class BatchTest {
                 "ZRANGE k 0 1 WITHSCORES",
                 "ZADD k INCR 1 a"));
     assertThat(
-            new RedisKind(batch.kind())
-                .results(
-                    new RedisKind(batch.kind())
-                        .apply(batch.encoded(), Optional.empty(), TIME)
-                        .reply()))
+            RedisKind.results(
+                RedisKind.OURS.apply(batch.encoded(), Optional.empty(), TIME).reply()))
         .hasSize(2)
         .isEqualTo(batch.applyTo(Optional.empty(), TIME).results());
   }

@@ -31,8 +31,7 @@ class KeyCommandsTest {
 
   /** The reply in RESP3, with a space in place of each line end. */
   private String run(String words) {
-    var context =
-        new KeyContext(Blob.utf8("k"), ChangeTime.at(NOW), permissions, lifetime, 30, true);
+    var context = new KeyContext(Blob.utf8("k"), ChangeTime.at(NOW), permissions, lifetime, 30);
     KeyCommand.Step step = KeyCommands.ALL.apply(Command.of(words.split(" ")), value, context);
     if (step.reply() instanceof Reply.Failure) assertThat(step.value()).isEqualTo(value);
     value = step.value();

@@ -6,7 +6,6 @@ import io.gramme.api.buckets.PropertyOutcome.Invalid;
 import io.gramme.api.buckets.PropertyOutcome.NotStored;
 import io.gramme.api.buckets.PropertyOutcome.Reason;
 import io.gramme.api.buckets.PropertyOutcome.Stored;
-import io.gramme.api.keys.RefusalText;
 import io.gramme.api.limits.Limits;
 import io.gramme.api.text.WarningText;
 import io.gramme.cluster.buckets.BucketProperties;
@@ -23,7 +22,6 @@ import io.gramme.core.model.DataType;
 import io.gramme.core.model.Excerpt;
 import io.gramme.core.model.RequestFailure;
 import io.gramme.service.data.Buckets;
-import io.gramme.service.data.MarkedFeature;
 import io.gramme.service.ring.ExtraReplicas;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -35,7 +33,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -134,11 +131,9 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
 
   private CompletionStage<PropertyOutcome> create(String type, Map<String, Object> values) {
     Optional<DataType> dataType = BucketProperties.requestedDataType(values);
-    if (dataType.isEmpty()) return stored(buckets.createType(type, values));
-    List<String> others = buckets.membersWithoutDataTypes();
-    return others.isEmpty()
-        ? create(type, BucketProperties.ownOf(dataType.get()), values)
-        : lacking("datatypes", others);
+    return dataType.isEmpty()
+        ? stored(buckets.createType(type, values))
+        : create(type, BucketProperties.ownOf(dataType.get()), values);
   }
 
   private CompletionStage<PropertyOutcome> createConsistent(String type, PropertyChange change) {
@@ -152,12 +147,6 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
         change,
         true,
         values -> {
-          List<String> others = buckets.membersWithoutConsistentTypes();
-          if (!others.isEmpty()) return lacking("consistent types", others);
-          List<String> overwriting =
-              before.putsOnce() ? buckets.membersWithoutPutOnce() : List.of();
-          if (!overwriting.isEmpty())
-            return lacking("Riak's rule for puts in consistent types", overwriting);
           if (buckets.hasMovingPartitions())
             return conflict(
                 "partitions are moving; create a consistent type after the command transfers"
@@ -171,11 +160,6 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
     Map<String, Object> all = new HashMap<>(own);
     all.putAll(values);
     return stored(buckets.createType(type, all));
-  }
-
-  private static CompletionStage<PropertyOutcome> lacking(String feature, List<String> members) {
-    return CompletableFuture.completedStage(
-        new NotStored(Reason.NEEDS_UPGRADE, RefusalText.lacking(feature, members)));
   }
 
   private static CompletionStage<PropertyOutcome> conflict(String sentence) {
@@ -208,7 +192,7 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
             : PropertyRules.problemsIn(change.values(), before);
     if (!problems.isEmpty()) return CompletableFuture.completedStage(new Invalid(problems));
     Map<String, Object> values = new HashMap<>(change.values());
-    // An ordinary type has no such property, so that earlier versions accept its document.
+    // An ordinary type does not store this property.
     if (!before.asMap().containsKey(BucketProperties.CONSISTENT))
       values.remove(BucketProperties.CONSISTENT);
     // The limits do not count removed properties, so only those that exist leave a value.
@@ -223,67 +207,17 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
     Optional<String> excess = excess(before, after);
     if (excess.isPresent())
       return CompletableFuture.completedStage(new NotStored(Reason.TOO_LARGE, excess.get()));
-    if (!before.indexes().fields().entrySet().containsAll(after.indexes().fields().entrySet())) {
-      List<String> others = buckets.membersWithoutFieldIndexes();
-      if (!others.isEmpty()) return lacking("indexes on fields", others);
-    }
-    if (after.indexes().hasLaterKinds() && values.containsKey(BucketProperties.INDEXES)) {
-      List<String> others = buckets.membersWithoutSingleIndexes();
-      if (!others.isEmpty()) return lacking("indexes of the kinds _num and _text", others);
-    }
-    if (after.indexes().fields().size() > FieldIndexes.MAX_COUNT
-        && values.containsKey(BucketProperties.INDEXES)) {
-      List<String> others = buckets.membersWithoutSingleIndexes();
-      if (!others.isEmpty())
-        return lacking("more than " + FieldIndexes.MAX_COUNT + " indexes in a bucket", others);
-    }
-    if (after.hasFeed() && !before.hasFeed()) {
-      List<String> others = buckets.membersWithoutFeeds();
-      if (!others.isEmpty()) return lacking("change feeds", others);
-      if (buckets.members() > ChangeFeeds.MAX_MEMBERS)
-        return conflict(
-            "a change feed needs a ring of at most %d members, and this one has %d"
-                .formatted(ChangeFeeds.MAX_MEMBERS, buckets.members()));
-    }
-    Supplier<CompletionStage<PropertyOutcome>> storing = () -> store.apply(toStore(values, before));
-    boolean expiresStates =
-        after.dataType().isPresent()
-            && after.lifetime().seconds() > 0
-            && values.containsKey(BucketProperties.EXPIRES_IN);
+    if (after.hasFeed() && !before.hasFeed() && buckets.members() > ChangeFeeds.MAX_MEMBERS)
+      return conflict(
+          "a change feed needs a ring of at most %d members, and this one has %d"
+              .formatted(ChangeFeeds.MAX_MEMBERS, buckets.members()));
     return warned(
-        expiresStates ? withExpiringStates(subject, storing) : storing.get(),
-        subject,
-        warnings(change, before, after, isNew));
+        store.apply(toStore(values, before)), subject, warnings(change, before, after, isNew));
   }
 
-  /** A restore or an import creates the marking type as it creates any other. */
-  private CompletionStage<PropertyOutcome> withExpiringStates(
-      String subject, Supplier<CompletionStage<PropertyOutcome>> storing) {
-    MarkedFeature feature = MarkedFeature.EXPIRING_STATES;
-    if (subject.equals(subject(feature.markingType())))
-      return feature.earlierMembers(buckets).map(PropertyChanges::prevented).orElseGet(storing);
-    return feature
-        .obstacle(buckets)
-        .thenCompose(obstacle -> obstacle.map(PropertyChanges::prevented).orElseGet(storing));
-  }
-
-  private static CompletionStage<PropertyOutcome> prevented(MarkedFeature.Obstacle obstacle) {
-    Reason reason =
-        switch (obstacle.kind()) {
-          case UPGRADE -> Reason.NEEDS_UPGRADE;
-          case OPERATOR -> Reason.CONFLICT;
-          case RETRY -> Reason.UNCONFIRMED;
-        };
-    return CompletableFuture.completedStage(new NotStored(reason, obstacle.sentence()));
-  }
-
-  /**
-   * The values with only the indexes that change, if all members can read that. The change then
-   * undoes no other.
-   */
-  private Map<String, Object> toStore(Map<String, Object> values, BucketProperties before) {
-    if (!values.containsKey(BucketProperties.INDEXES)
-        || !buckets.membersWithoutSingleIndexes().isEmpty()) return values;
+  /** The values with only the indexes that change, so that the change undoes no other. */
+  private static Map<String, Object> toStore(Map<String, Object> values, BucketProperties before) {
+    if (!values.containsKey(BucketProperties.INDEXES)) return values;
     Map<String, Object> stored = new HashMap<>(values);
     FieldIndexes after = FieldIndexes.of(stored.remove(BucketProperties.INDEXES));
     stored.putAll(StoredIndexes.change(before.indexes(), after));

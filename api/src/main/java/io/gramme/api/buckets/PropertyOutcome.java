@@ -48,8 +48,7 @@ public sealed interface PropertyOutcome {
   enum Reason {
     /** The state of the ring prevents the creation of the type, or a change feed. */
     CONFLICT,
-    /** A member lacks the function. */
-    NEEDS_UPGRADE,
+
     /** The properties of the bucket, or of all buckets, would exceed a limit. */
     TOO_LARGE,
     /** The journal cannot encode the values. */

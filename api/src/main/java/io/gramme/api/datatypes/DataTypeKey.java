@@ -11,9 +11,7 @@ import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOutcome;
-import io.gramme.service.data.Buckets;
 import io.gramme.service.data.KeyValue;
-import io.gramme.service.data.MarkedFeature;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -23,7 +21,7 @@ import java.util.concurrent.CompletionStage;
  * @param key a key whose bucket has a data type, or is of the type {@code default}
  * @param properties the properties of its bucket
  */
-public record DataTypeKey(KeyValue store, Buckets buckets, Key key, BucketProperties properties) {
+public record DataTypeKey(KeyValue store, Key key, BucketProperties properties) {
 
   /** Riak's text, which programs compare. */
   private static final String NEEDS_SIBLINGS = "Counters require bucket property 'allow_mult=true'";
@@ -56,27 +54,9 @@ public record DataTypeKey(KeyValue store, Buckets buckets, Key key, BucketProper
   public CompletionStage<UpdateOutcome> update(RequestedUpdate update) {
     if (update.writing().identity().isRepeat() && !update.operation().isRepeatable())
       return now(new UpdateOutcome.NotRepeated());
-    if (!isOldCounter())
-      return update.writing().lifetime().or(properties.lifetime()).seconds() > 0
-          ? applyUsing(MarkedFeature.EXPIRING_STATES, update)
-          : apply(update);
-    if (!properties.keepsSiblings())
-      return now(new UpdateOutcome.NotPermitted(NEEDS_SIBLINGS, false));
-    return applyUsing(MarkedFeature.OLD_COUNTERS, update);
-  }
-
-  private CompletionStage<UpdateOutcome> applyUsing(MarkedFeature feature, RequestedUpdate update) {
-    return feature
-        .obstacle(buckets)
-        .thenCompose(obstacle -> obstacle.isEmpty() ? apply(update) : now(refusal(obstacle.get())));
-  }
-
-  private static UpdateOutcome refusal(MarkedFeature.Obstacle obstacle) {
-    return switch (obstacle.kind()) {
-      case UPGRADE -> new UpdateOutcome.NotPermitted(obstacle.sentence(), true);
-      case OPERATOR -> new UpdateOutcome.NotPermitted(obstacle.sentence(), false);
-      case RETRY -> new UpdateOutcome.Refused(new Refusal.NotReady(obstacle.sentence()), false);
-    };
+    if (isOldCounter() && !properties.keepsSiblings())
+      return now(new UpdateOutcome.NotPermitted(NEEDS_SIBLINGS));
+    return apply(update);
   }
 
   /** The parsed operation is many times larger than its bytes, so no later step refers to it. */

@@ -17,12 +17,8 @@ public sealed interface UpdateOutcome {
    */
   record Returned(DataTypeRead after, boolean hasQuorum) implements UpdateOutcome {}
 
-  /**
-   * The bucket or the ring permits no old counter or no lifetime. Nothing was written.
-   *
-   * @param needsUpgrade whether the version of a member is the reason
-   */
-  record NotPermitted(String sentence, boolean needsUpgrade) implements UpdateOutcome {}
+  /** The bucket permits no old counter. Nothing was written. */
+  record NotPermitted(String sentence) implements UpdateOutcome {}
 
   /** The request repeats an increment. It has changed nothing, but an earlier attempt may have. */
   record NotRepeated() implements UpdateOutcome {

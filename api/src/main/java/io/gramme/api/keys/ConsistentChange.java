@@ -4,7 +4,6 @@ import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Siblings;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Value;
 import io.gramme.core.patch.ChangeTime;
@@ -159,7 +158,7 @@ public record ConsistentChange<F>(
     boolean isAlone = patch instanceof Patch.Renewal || !requirements.isEmpty();
     var change =
         new KeyOperation.Change(
-            Feature.PATCH, PatchKind.encode(patch, returnsContent), condition(), isAlone);
+            PatchKind.NAME, PatchKind.encode(patch, returnsContent), condition(), isAlone);
     return store
         .change(key, change, within)
         .thenApply(

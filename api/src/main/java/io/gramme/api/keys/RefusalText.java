@@ -28,12 +28,6 @@ public record RefusalText(Refusal refusal) {
     return "Specified " + name + " invalid for bucket n value of " + replicas;
   }
 
-  /** The sentence for a function that some members lack. */
-  public static String lacking(String function, List<String> members) {
-    return "these members have a version without %s, or an unknown one; upgrade or start them: %s"
-        .formatted(function, String.join(", ", members));
-  }
-
   /** The sentence for a read. */
   public String ofRead() {
     return refusal instanceof Refusal.QuorumExceedsReplicas exceeds

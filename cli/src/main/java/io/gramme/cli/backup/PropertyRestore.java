@@ -3,6 +3,7 @@ package io.gramme.cli.backup;
 import io.gramme.cli.records.RingProperties;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.StoppedException;
+import io.gramme.cli.setup.RingSchema;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.buckets.BucketProperties;
@@ -10,7 +11,6 @@ import io.gramme.cluster.buckets.PropertyComparison;
 import io.gramme.cluster.buckets.PropertyComparison.Conflict;
 import io.gramme.cluster.buckets.PropertyComparison.Side;
 import io.gramme.core.model.Bucket;
-import io.gramme.service.data.MarkedFeature;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -165,9 +165,8 @@ final class PropertyRestore {
   private Result change(BucketsWithKeys buckets) {
     List<String> created = new ArrayList<>();
     Set<Scope> changed = new HashSet<>();
-    // The ring creates a marking type by itself at the first change that needs it.
-    Comparator<String> marksFirst = Comparator.comparing(it -> !MarkedFeature.isMarkingType(it));
-    for (String type : backup.types().stream().sorted(marksFirst).toList()) {
+    Comparator<String> order = Comparator.comparing(it -> !RingSchema.comesFirst(it));
+    for (String type : backup.types().stream().sorted(order).toList()) {
       if (!existingTypes.containsKey(type)) {
         ring.create(Scope.ofType(type), comparisonOf(type).creation(keptOf(type)));
         created.add(type);

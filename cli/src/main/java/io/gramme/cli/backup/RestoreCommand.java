@@ -17,6 +17,7 @@ import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.Program;
 import io.gramme.cli.terminal.ProgressBar;
 import io.gramme.cli.terminal.ProgressMeter;
+import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.tls.RingLevelFile;
 import io.gramme.service.backup.files.BackupAge;
 import io.gramme.service.backup.files.BackupCheck;
@@ -203,12 +204,13 @@ public final class RestoreCommand {
               + ". Start the node with an empty data directory instead: its peers send its data."
               + " Or use --whole-cluster if you restore all members, or --force if deleted keys can return.");
     if (backup.hasConsistentTypes()) warnOfConsistentTypes(objection.isPresent());
-    if (backup.hasHadFeeds()) warn(has(WHOLE_CLUSTER) ? FEEDS_OF_CLUSTER : FEEDS_OF_NODE);
     if (has(FORCE)) warn(FORCE_REVIVES);
     Extent extent = has(WHOLE_CLUSTER) ? Extent.WHOLE_RING : Extent.ONE_NODE;
-    new BackupRestore(manifests.get(0), directory, extent, has(FORCE))
-        .restore(new SecureRandom()::nextLong, Instant.now(), progressOf(backup));
+    BucketCatalog catalog =
+        new BackupRestore(manifests.get(0), directory, extent, has(FORCE))
+            .restore(new SecureRandom()::nextLong, Instant.now(), progressOf(backup));
     meter.end();
+    if (catalog.hasHadFeeds()) warn(has(WHOLE_CLUSTER) ? FEEDS_OF_CLUSTER : FEEDS_OF_NODE);
     ObjectNode tree = NodeSession.document("backup", backup.name());
     tree.put("node", backup.origin().node().value()).put("data", directory.toString());
     tree.put("bytes", backup.bytes()).put("begin_millis", backup.takenMillis());

@@ -128,6 +128,14 @@ public record RingSchema(
     return values;
   }
 
+  /**
+   * Whether a type must be created before all others. A node of 0.6.0 creates it by itself at the
+   * first TTL of a datatype, and would then reject its creation.
+   */
+  public static boolean comesFirst(String type) {
+    return type.equals("gramme-expiry");
+  }
+
   /** The values that only the creation of a type sets. */
   static Map<String, Object> kindOf(BucketProperties type) {
     Map<String, Object> kind = new HashMap<>();

@@ -15,7 +15,6 @@ import io.gramme.cluster.buckets.PropertyRules.Problem;
 import io.gramme.core.datatypes.HyperLogLog;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.Excerpt;
-import io.gramme.service.data.MarkedFeature;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -115,9 +114,7 @@ public final class SchemaComparison {
     if (!isValid(scope, values, change, before)) return false;
     types.put(scope.type(), created.with(change));
     change.putAll(RingSchema.kindOf(created));
-    // The ring creates a marking type by itself at the first change that needs it.
-    if (MarkedFeature.isMarkingType(scope.type()))
-      beforeTypes.add(0, new CreateType(scope, change));
+    if (RingSchema.comesFirst(scope.type())) beforeTypes.add(0, new CreateType(scope, change));
     else fromTypes.add(new CreateType(scope, change));
     return true;
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.cli.Gramme;
 import io.gramme.cli.RecordedNodes;
+import io.gramme.cluster.buckets.FilledReplicas;
 import io.gramme.core.model.NodeId;
 import io.gramme.service.backup.files.BackupManifest;
 import io.gramme.service.backup.files.BackupRepository;
@@ -105,7 +106,7 @@ class BackupCommandTest {
 
   @Test
   void warnsThatForcedRestoreEndsGuaranteeOfConsistentTypes() {
-    String folder = backUp(Duration.ofDays(2), Duration.ofDays(1), 3);
+    String folder = backUp(Duration.ofDays(2), Duration.ofDays(1), true);
     String data = scratch.resolve("restored").toString();
     assertThat(run("restore", "--force", "--from", folder, "--data", data)).isZero();
     assertThat(err.toString())
@@ -114,7 +115,7 @@ class BackupCommandTest {
 
   @Test
   void warnsThatConsistentTypesNeedTheDisksOfOtherReplicas() {
-    String folder = backUp(Duration.ofHours(1), Duration.ofDays(1), 3);
+    String folder = backUp(Duration.ofHours(1), Duration.ofDays(1), true);
     assertThat(run("restore", "--from", folder, "--data", scratch + "/restored")).isZero();
     assertThat(err.toString()).contains("They lose it if this node is the only replica");
   }
@@ -142,6 +143,7 @@ class BackupCommandTest {
     String data = scratch.resolve("restored").toString();
     assertThat(run("restore", "--json", "--from", folder, "--data", data)).isZero();
     assertThat(out.toString()).contains("\"node\" : \"ann\"");
+    assertThat(err.toString()).as("without change feeds").doesNotContain("change logs");
     assertThat(scratch.resolve("restored/identity")).exists();
   }
 
@@ -207,10 +209,10 @@ class BackupCommandTest {
   }
 
   private String backUp(Duration age, Duration grace) {
-    return backUp(age, grace, 1);
+    return backUp(age, grace, false);
   }
 
-  private String backUp(Duration age, Duration grace, int format) {
+  private String backUp(Duration age, Duration grace, boolean hasConsistentTypes) {
     SecureRandom random = new SecureRandom();
     Path root = scratch.resolve("data");
     NodeId ann = new NodeId("ann");
@@ -224,12 +226,15 @@ class BackupCommandTest {
                 1,
                 StorageSettings.DEFAULTS,
                 random::nextLong)) {
-      data.raiseFormat(format);
+
       Path folder = scratch.resolve("backups");
       new NodeBackup(root, data, hints, new BackupRepository(folder))
           .run(
               new NodeBackup.Options(
-                  new BackupManifest.RingInfo(1, 8, grace.toMillis()), 1, () -> Long.MAX_VALUE),
+                  new BackupManifest.RingInfo(
+                      1, 8, grace.toMillis(), FilledReplicas.UNKNOWN, hasConsistentTypes),
+                  1,
+                  () -> Long.MAX_VALUE),
               System.currentTimeMillis() - age.toMillis(),
               bytes -> {},
               () -> false);

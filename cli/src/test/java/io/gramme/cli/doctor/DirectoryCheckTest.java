@@ -24,7 +24,7 @@ class DirectoryCheckTest {
 
   @BeforeEach
   void giveDirectoryToAnn() throws IOException {
-    new Identity(Identity.FIRST_FORMAT, new NodeId("ann"), 1, 1, 1, true, false, new BootId("boot"))
+    new Identity(new NodeId("ann"), 1, 1, 1, true, false, new BootId("boot"))
         .writeTo(new DurableFile(root.resolve("identity")));
   }
 

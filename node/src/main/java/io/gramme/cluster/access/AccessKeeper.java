@@ -6,30 +6,20 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.gramme.cluster.catalog.CatalogKeeper;
 import io.gramme.cluster.catalog.CatalogKeeper.Outcome;
 import io.gramme.cluster.catalog.CatalogRules;
-import io.gramme.cluster.liveness.Peers;
 import io.gramme.core.causality.Dot;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Deadline;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 
-/**
- * The messages and limits of the users, grants and levels, for their {@link CatalogKeeper}.
- *
- * <p>Nodes of earlier versions have no such actor. They receive no messages, and a ring with such a
- * member rejects changes.
- */
+/** The messages and limits of the users, grants and levels, for their {@link CatalogKeeper}. */
 public final class AccessKeeper
     implements CatalogRules<AccessKeeper.Change, AccessEntries, AccessEntry> {
 
@@ -78,20 +68,17 @@ public final class AccessKeeper
    * The dependencies of {@link CatalogKeeper}, and others.
    *
    * @param writerIds returns 64 random bits per call
-   * @param lacking the members that prevent changes, depending on whether the ring has entries
    */
   public record Dependencies(
       NodeId self,
       HybridClock clock,
       LongSupplier writerIds,
-      Function<Boolean, Set<NodeId>> lacking,
       BooleanSupplier isDiskFull,
       boolean isJournalWhole,
       Listener listener) {}
 
   private final HybridClock clock;
   private final LongSupplier writerIds;
-  private final Function<Boolean, Set<NodeId>> lacking;
 
   /** New after each read of the journal: a restored journal may lack dots that peers have seen. */
   private long writerId;
@@ -101,7 +88,6 @@ public final class AccessKeeper
   private AccessKeeper(Dependencies dependencies) {
     clock = dependencies.clock();
     writerIds = dependencies.writerIds();
-    lacking = dependencies.lacking();
   }
 
   public static Behavior<CatalogKeeper.Command> create(Dependencies dependencies) {
@@ -143,7 +129,7 @@ public final class AccessKeeper
 
   @Override
   public Decision<AccessEntry> decide(AccessEntries entries, Change change, Status status) {
-    Optional<String> obstacle = obstacle(entries, status);
+    Optional<String> obstacle = obstacle(status);
     if (obstacle.isPresent()) return rejected(obstacle.get());
     if (change.deadline().hasPassed())
       return rejected("the command waited too long and changed nothing: repeat it");
@@ -181,35 +167,14 @@ public final class AccessKeeper
   }
 
   /** The reason why this ring accepts no changes now. */
-  private Optional<String> obstacle(AccessEntries entries, Status status) {
+  private static Optional<String> obstacle(Status status) {
     if (!status.hasRing())
       return Optional.of("this node has no ring yet: create or join one, then repeat the command");
     if (!status.isComplete())
       return Optional.of(
           "this node has not received the users of the ring yet: repeat the command in some"
               + " seconds");
-    Set<NodeId> earlier = lacking.apply(!entries.entries().isEmpty());
-    return earlier.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "these members have a version without users and security levels, or an unknown one: "
-                + earlier
-                + ". Upgrade or start them first");
-  }
-
-  @Override
-  public Set<NodeId> readers(Peers peers) {
-    Set<NodeId> readers = new TreeSet<>(peers.reachable());
-    readers.removeIf(peer -> !peers.supports(peer, Feature.USERS));
-    return readers;
-  }
-
-  @Override
-  public boolean hasOnlyEarlierPeers(Peers peers) {
-    List<Peers.Peer> reachable =
-        peers.byId().values().stream().filter(Peers.Peer::isReachable).toList();
-    return !reachable.isEmpty()
-        && reachable.stream().allMatch(peer -> peer.hasAnswered() && !peer.supports(Feature.USERS));
+    return Optional.empty();
   }
 
   @Override

@@ -171,19 +171,6 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
     return scope.isType() ? StoredIndexes.NONE : indexesAt(Scope.ofType(scope.type()));
   }
 
-  /** Whether an entry has a declaration that 0.3.0 would ignore. */
-  public boolean hasSingleIndexes() {
-    return entries.keySet().stream().map(this::indexesAt).anyMatch(StoredIndexes::hasSingleOnes);
-  }
-
-  /** Whether any bucket type has a convergent data type. */
-  public boolean hasDataTypes() {
-    return entries.keySet().stream()
-        .filter(Scope::isType)
-        .anyMatch(
-            scope -> ofType(scope.type()).stream().anyMatch(type -> type.dataType().isPresent()));
-  }
-
   /** Whether any bucket type is consistent. It takes constant time, and never becomes false. */
   public boolean hasConsistentTypes() {
     return hasConsistentTypes;

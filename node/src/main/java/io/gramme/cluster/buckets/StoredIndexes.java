@@ -15,7 +15,7 @@ import java.util.Map;
  *
  * <pre>
  *   gramme_index NAME   its field; false hides an index of the layers below; true says nothing
- *   gramme_indexes      all fields as one value, from a ring with members of 0.3.0
+ *   gramme_indexes      all fields as one value, as versions up to 0.6.0 can store them
  * </pre>
  *
  * <p>The layers from below are: the type's one value, unless the bucket has one; the type's single
@@ -49,8 +49,7 @@ public record StoredIndexes(Map<String, Object> values) {
     return change;
   }
 
-  /** Whether the entry has a value that 0.3.0 would ignore. */
-  boolean hasSingleOnes() {
+  private boolean hasSingleOnes() {
     return values.keySet().stream().anyMatch(StoredIndexes::isSingle);
   }
 

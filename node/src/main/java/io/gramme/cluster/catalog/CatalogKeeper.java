@@ -76,10 +76,10 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
 
     ActorRef<? extends Entries<?>> replyTo();
 
-    /** Whether the catalog of the peer may lack any entry. Earlier versions do not send it. */
+    /** Whether the catalog of the peer may lack any entry. */
     boolean partial();
 
-    /** Whether the peer waits for the digest of this node. Earlier versions do not send it. */
+    /** Whether the peer waits for the digest of this node. */
     boolean waiting();
   }
 
@@ -337,7 +337,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   }
 
   private void sendToPeers(List<E> entries, ActorRef<Outcome> client) {
-    Set<NodeId> readers = rules.readers(peers);
+    Set<NodeId> readers = peers.reachable();
     if (readers.isEmpty()) {
       client.tell(new Done());
       return;
@@ -438,7 +438,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
     if (stalled - seenStalledNanos > LONG_STALL.toNanos()) follow(CatchUp::onOwnStall);
     seenStalledNanos = stalled;
     compareWithNewPeers(catalog);
-    turn.next(rules.readers(peers)).ifPresent(peer -> compare(catalog, peer));
+    turn.next(peers.reachable()).ifPresent(peer -> compare(catalog, peer));
     return Effect().none();
   }
 
@@ -450,9 +450,8 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   }
 
   private void compareWithNewPeers(S catalog) {
-    if (isWaiting() && rules.hasOnlyEarlierPeers(peers))
-      apply(catalog, completeness.onNothingToReceive());
-    Set<NodeId> readers = new TreeSet<>(rules.readers(peers));
+
+    Set<NodeId> readers = new TreeSet<>(peers.reachable());
     compared.retainAll(readers);
     readers.removeAll(compared);
     readers.stream()
@@ -516,7 +515,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
               rules.subject(),
               CONFIRMATION_TIMEOUT.toSeconds());
     follow(CatchUp::onAlone);
-    apply(catalog, completeness.onTimeout(rules.readers(peers)));
+    apply(catalog, completeness.onTimeout(peers.reachable()));
     if (!completeness.isPartial()) awaitConfirmation();
     return Effect().none();
   }

@@ -3,7 +3,6 @@ package io.gramme.cluster.catalog;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.core.model.NodeId;
 import java.util.List;
-import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -54,16 +53,6 @@ public interface CatalogRules<C extends CatalogKeeper.Change, S extends Catalog<
    * can lack the changes since the node stopped, but no earlier ones.
    */
   default void onStored(S catalog) {}
-
-  /** The reachable peers that store this catalog. Only they receive messages. */
-  default Set<NodeId> readers(Peers peers) {
-    return peers.reachable();
-  }
-
-  /** Whether there are reachable peers, and none of them can confirm the catalog. */
-  default boolean hasOnlyEarlierPeers(Peers peers) {
-    return false;
-  }
 
   /** What the entries are, for log lines. */
   String subject();

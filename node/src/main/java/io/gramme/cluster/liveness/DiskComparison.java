@@ -13,7 +13,7 @@ record DiskComparison(ReapMark own, List<ProbeAnswer> members) {
 
   /** The result of the comparison. */
   enum Age {
-    /** No member that stores reap marks has answered. */
+    /** No member has answered. */
     UNKNOWN,
     /** The disk has followed all reaped deletes. */
     CURRENT,
@@ -26,10 +26,6 @@ record DiskComparison(ReapMark own, List<ProbeAnswer> members) {
     OUTDATED_LIKE_OTHERS,
     /** The disk lacks a reaped delete, and the missing members decide what follows. */
     UNDECIDED
-  }
-
-  DiskComparison {
-    members = members.stream().filter(member -> member.mark().isKnown()).toList();
   }
 
   /** The highest mark that all members have stored. */

@@ -3,8 +3,8 @@ package io.gramme.cluster.liveness;
 import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.documents.NodeSelf;
-import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -13,18 +13,56 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The formats that a node uses, and the features that it supports. Nodes reject peers with an
- * unsupported wire format instead of misreading messages. The formats rise when the ring begins to
- * use a {@link Feature} with a higher one.
+ * The formats that a node uses, and the features that it supports. Nodes reject peers whose
+ * messages they could misread.
  *
  * @param wire the format of messages between nodes
- * @param disk the format of the data directory, for operators only
- * @param features the names of the features, also those that only later versions have
+ * @param features the names of the features, also those that only other versions check
  */
-public record FormatVersions(int wire, int disk, Set<String> features) {
+public record FormatVersions(int wire, Set<String> features) {
 
-  /** The formats of this version in a ring that every version can join. */
-  public static final FormatVersions OURS = ours(Feature.FIRST_FORMAT);
+  /** A node of 0.6.0 reports a lower format until its ring uses certain features, and reads all. */
+  private static final int FIRST_FORMAT = 1;
+
+  private static final int FORMAT = 5;
+
+  /** The oldest version of a peer. */
+  private static final String LAST_RELEASE = "0.6.0";
+
+  /** The first release reports no version. */
+  private static final Pattern BEFORE_LAST_RELEASE = Pattern.compile("|0\\.[0-5]\\..*");
+
+  /**
+   * The names that the last release checks. It rejects a peer that lacks one, or sends it messages
+   * that this version cannot read.
+   */
+  private static final List<String> CHECKED_BY_LAST_RELEASE =
+      List.of(
+          "access",
+          "any_coordinator",
+          "arbiter",
+          "batches",
+          "changes",
+          "consistent",
+          "counters",
+          "datatypes",
+          "descending",
+          "expiring_states",
+          "field_indexes",
+          "identities",
+          "indexes",
+          "patch",
+          "put_once",
+          "quorum_lists",
+          "ranges",
+          "redis",
+          "ring_identity",
+          "shared_scans",
+          "single_indexes",
+          "sorted_sets");
+
+  /** The formats of this version. */
+  public static final FormatVersions OURS = new FormatVersions(FORMAT, ourFeatures());
 
   private static final String WIRE = "wire";
   private static final String DISK = "disk";
@@ -38,11 +76,6 @@ public record FormatVersions(int wire, int disk, Set<String> features) {
     features = Set.copyOf(features);
   }
 
-  /** The formats of a node without features. */
-  public FormatVersions(int wire, int disk) {
-    this(wire, disk, Set.of());
-  }
-
   /** The formats that another node has sent. Missing ones are 0, which is not a valid format. */
   public static FormatVersions of(NodeSelf peer) {
     Map<String, Integer> numbers = new TreeMap<>();
@@ -51,7 +84,7 @@ public record FormatVersions(int wire, int disk, Set<String> features) {
             (name, value) -> {
               if (value instanceof Number number) numbers.put(name, number.intValue());
             });
-    if (!numbers.containsKey(WIRE) || !numbers.containsKey(DISK)) return new FormatVersions(0, 0);
+    if (!numbers.containsKey(WIRE)) return new FormatVersions(0, Set.of());
     Set<String> features =
         numbers.keySet().stream()
             .filter(name -> numbers.get(name) > 0 && !name.equals(WIRE) && !name.equals(DISK))
@@ -59,52 +92,36 @@ public record FormatVersions(int wire, int disk, Set<String> features) {
             .limit(MAX_FEATURES)
             .collect(Collectors.toCollection(HashSet::new));
     if (peer.tls().isPresent()) features.add(Feature.TLS.text());
-    return new FormatVersions(numbers.get(WIRE), numbers.get(DISK), features);
+    return new FormatVersions(numbers.get(WIRE), features);
   }
 
-  /** The formats as {@link NodeSelf} contains them. */
+  /** The formats as {@link NodeSelf} contains them. Messages and disks share one number. */
   public Map<String, Object> document() {
-    Map<String, Object> numbers = new TreeMap<>(Map.of(WIRE, wire, DISK, disk));
+    Map<String, Object> numbers = new TreeMap<>(Map.of(WIRE, wire, DISK, wire));
     features.forEach(feature -> numbers.put(feature, 1));
     return numbers;
   }
 
-  /** The formats of this version in a ring whose features need this format. */
-  public static FormatVersions ours(int format) {
-    return new FormatVersions(
-        format,
-        format,
-        Arrays.stream(Feature.values())
-            .filter(feature -> feature != Feature.TLS && feature != Feature.REAP_MARKS)
-            .map(Feature::text)
-            .collect(Collectors.toSet()));
-  }
-
-  public boolean supports(Feature feature) {
-    return features.contains(feature.text());
-  }
-
-  /** Whether a node with these formats rejects peers without the feature. */
-  public boolean requires(Feature feature) {
-    return feature.format() > Feature.FIRST_FORMAT && feature.format() <= wire;
+  /** {@link NodeSelf#tls} reports TLS. */
+  private static Set<String> ourFeatures() {
+    Set<String> names = new HashSet<>(CHECKED_BY_LAST_RELEASE);
+    for (Feature feature : Feature.values()) if (feature != Feature.TLS) names.add(feature.text());
+    return names;
   }
 
   /**
-   * The reason why a node rejects a peer with these formats; empty if it accepts the peer.
+   * The reason to reject a peer with these formats; empty if there is none.
    *
-   * @param ours the formats of the node that decides
+   * @param version of its program. Version 0.5.0 has the formats and features of 0.6.0
    */
-  public Optional<String> refusal(NodeId peer, FormatVersions ours) {
-    if (wire < Feature.FIRST_FORMAT || wire > Feature.LATEST_FORMAT)
+  public Optional<String> refusal(NodeId peer, String version) {
+    if (wire < FIRST_FORMAT || wire > FORMAT)
       return Optional.of(
           "node %s has wire format %d, but this version supports only formats %d to %d: upgrade the older node"
-              .formatted(peer, wire, Feature.FIRST_FORMAT, Feature.LATEST_FORMAT));
-    return Arrays.stream(Feature.values())
-        .filter(feature -> ours.requires(feature) && !supports(feature))
-        .findFirst()
-        .map(
-            feature ->
-                "node %s has an earlier version, which cannot read the %s: upgrade it"
-                    .formatted(peer, feature.description()));
+              .formatted(peer, wire, FIRST_FORMAT, FORMAT));
+    if (!BEFORE_LAST_RELEASE.matcher(version).matches()) return Optional.empty();
+    return Optional.of(
+        "node %s has version %s, but this node needs peers of %s or later: stop all nodes, upgrade them, and start them with --no-wait"
+            .formatted(peer, version.isEmpty() ? "0.1" : version, LAST_RELEASE));
   }
 }

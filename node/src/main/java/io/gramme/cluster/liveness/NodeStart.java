@@ -1,11 +1,9 @@
 package io.gramme.cluster.liveness;
 
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -19,11 +17,11 @@ public record NodeStart(NodeId id, long startCount) {
   private static final String START_ROLE = "inc-";
 
   /**
-   * The features that are also roles. Peers can reach a new start before it answers a probe, and it
-   * may have another version than the last one.
+   * The roles that the last release checks before a start has answered its probe. Without them, it
+   * sends messages that this version cannot read.
    */
-  private static final List<Feature> FEATURE_ROLES =
-      List.of(Feature.WRITE_IDENTITIES, Feature.RING_IDENTITY, Feature.ANY_COORDINATOR);
+  private static final List<String> CHECKED_BY_LAST_RELEASE =
+      List.of("identities", "ring_identity", "any_coordinator");
 
   /** The cluster roles that identify this start, in each version. */
   List<String> roles() {
@@ -32,14 +30,7 @@ public record NodeStart(NodeId id, long startCount) {
 
   /** The cluster roles of this start in this version. */
   public List<String> ownRoles() {
-    return Stream.concat(roles().stream(), FEATURE_ROLES.stream().map(Feature::text)).toList();
-  }
-
-  /** The features that the roles of a cluster member name. */
-  static Set<Feature> featuresOf(Set<String> roles) {
-    return FEATURE_ROLES.stream()
-        .filter(it -> roles.contains(it.text()))
-        .collect(Collectors.toSet());
+    return Stream.concat(roles().stream(), CHECKED_BY_LAST_RELEASE.stream()).toList();
   }
 
   /** The cluster role that names a start. */

@@ -1,9 +1,7 @@
 package io.gramme.cluster.liveness;
 
 import io.gramme.cluster.liveness.Peers.Peer;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -31,7 +29,6 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
    * @param address of its actors
    * @param paths of its actors
    * @param startCount the number of the start with that address
-   * @param features those that the start is known to support
    * @param answeredMillis the time of the last answer of that start, by a monotonic clock
    * @param missedProbes the number of probes since then without an answer
    * @param suspectedMillis the time since which the cluster suspects the peer; {@link
@@ -41,7 +38,6 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
       String address,
       RingPaths paths,
       long startCount,
-      Set<Feature> features,
       long answeredMillis,
       int missedProbes,
       long suspectedMillis) {
@@ -55,8 +51,8 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
     private static final long VALID_MILLIS = 2_500;
 
     /** A start that has not answered a probe. */
-    static Entry reported(String address, RingPaths paths, long startCount, Set<Feature> features) {
-      return new Entry(address, paths, startCount, Set.copyOf(features), NEVER, 0, NOT_SUSPECTED);
+    static Entry reported(String address, RingPaths paths, long startCount) {
+      return new Entry(address, paths, startCount, NEVER, 0, NOT_SUSPECTED);
     }
 
     boolean hasAnswered() {
@@ -102,7 +98,6 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
               address,
               paths,
               startCount,
-              features,
               answeredMillis,
               0,
               isSuspected ? nowMillis : NOT_SUSPECTED);
@@ -110,7 +105,7 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
 
     private Entry missed() {
       return new Entry(
-          address, paths, startCount, features, answeredMillis, missedProbes + 1, suspectedMillis);
+          address, paths, startCount, answeredMillis, missedProbes + 1, suspectedMillis);
     }
   }
 
@@ -126,32 +121,17 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
     long suspectedMillis = isSame ? before.suspectedMillis() : Entry.NOT_SUSPECTED;
     return with(
         answer.id(),
-        new Entry(
-            answer.address(),
-            paths,
-            answer.startCount(),
-            Set.copyOf(answer.features()),
-            nowMillis,
-            0,
-            suspectedMillis));
+        new Entry(answer.address(), paths, answer.startCount(), nowMillis, 0, suspectedMillis));
   }
 
-  /**
-   * Adds a peer that the Pekko cluster reports. A new start may have another version, so the
-   * features of the last one end. Only reap marks stay until the answer: a peer without them makes
-   * reaping omit the marks of all members.
-   */
-  PeerAddresses reported(NodeStart start, String address, RingPaths paths, Set<Feature> ofRoles) {
+  /** Adds a peer that the Pekko cluster reports. */
+  PeerAddresses reported(NodeStart start, String address, RingPaths paths) {
     long startCount = start.startCount();
     Entry before = byId.get(start.id());
     boolean isSame =
         before != null && before.startCount() == startCount && before.address().equals(address);
     if (isSame || before != null && before.startCount() > startCount) return this;
-    Set<Feature> features = EnumSet.noneOf(Feature.class);
-    features.addAll(ofRoles);
-    if (before != null && before.features().contains(Feature.REAP_MARKS))
-      features.add(Feature.REAP_MARKS);
-    return with(start.id(), Entry.reported(address, paths, startCount, features));
+    return with(start.id(), Entry.reported(address, paths, startCount));
   }
 
   /** Adds probes that these peers have not answered. */

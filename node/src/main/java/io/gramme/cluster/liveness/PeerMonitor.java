@@ -2,7 +2,6 @@ package io.gramme.cluster.liveness;
 
 import io.gramme.core.machine.Step;
 import io.gramme.core.model.BuildVersion;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.RingIdentity;
 import java.time.Duration;
@@ -21,7 +20,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -96,7 +94,6 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
    *     second
    * @param disk of this node
    * @param syncMark that of its disk
-   * @param formats the current formats of this node
    * @param probeEvery the shortest interval of probes; see {@link ProbePace}
    * @param clock measures the silence of peers; this actor gives it its ticks
    * @param isNewRing whether the ring was created since this node started
@@ -108,7 +105,6 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
       Predicate<String> refuses,
       OwnDisk disk,
       LongSupplier syncMark,
-      Supplier<FormatVersions> formats,
       Duration probeEvery,
       RunningClock clock,
       BooleanSupplier isNewRing,
@@ -386,8 +382,8 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
     // The cluster can still contain a removed node with this id and a higher count.
     boolean isSelf = member.address().toString().equals(cluster.address());
     cluster.removeEarlierStarts(reported, isSelf);
-    Set<Feature> features = NodeStart.featuresOf(member.getRoles());
-    update(peerTable.reported(reported, member.address().toString(), features));
+
+    update(peerTable.reported(reported, member.address().toString()));
   }
 
   /** Checks whether the suspected peers still listen. */
@@ -417,8 +413,6 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
 
   /** Publishes the peers and this node's answer if they have changed. */
   private void publish() {
-    FormatVersions formats = dependencies.formats().get();
-    if (!formats.equals(peerTable.formats())) update(peerTable.withFormats(formats));
     Function<PeerAddresses.Entry, ClusterReport> reports = cluster.reports();
     peerTable = peerTable.after(reports, now());
     Peers now = suspicions.mark(peerTable.peers(reports, now()), now());
@@ -449,7 +443,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
         dependencies.descriptor().directoryId(),
         peerTable.endpoints().epoch(),
         peerTable.endpoints().identity(),
-        peerTable.formats(),
+        FormatVersions.OURS,
         BuildVersion.OURS.number(),
         cluster.downAddresses(),
         disk.mark(),

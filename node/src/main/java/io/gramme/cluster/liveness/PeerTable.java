@@ -1,6 +1,5 @@
 package io.gramme.cluster.liveness;
 
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,25 +16,17 @@ import java.util.stream.Collectors;
 
 /**
  * The nodes that this one probes, and their last answers. It ignores answers of other nodes. For a
- * node with another wire format, it stores the answer but no address.
+ * node that it rejects, it stores the answer but no address.
  *
  * @param endpoints the nodes to probe and their HTTP addresses
  * @param addresses the addresses of their actors
  * @param lastAnswers the last answer of each
- * @param formats the formats of this node
  */
 record PeerTable(
-    PeerEndpoints endpoints,
-    PeerAddresses addresses,
-    SortedMap<NodeId, ProbeAnswer> lastAnswers,
-    FormatVersions formats) {
+    PeerEndpoints endpoints, PeerAddresses addresses, SortedMap<NodeId, ProbeAnswer> lastAnswers) {
 
   static final PeerTable NONE =
-      new PeerTable(
-          PeerEndpoints.NONE,
-          PeerAddresses.NONE,
-          Collections.emptySortedMap(),
-          FormatVersions.OURS);
+      new PeerTable(PeerEndpoints.NONE, PeerAddresses.NONE, Collections.emptySortedMap());
 
   private static final int MAX_CONCURRENT_PROBES = 8;
 
@@ -59,17 +50,12 @@ record PeerTable(
     SortedMap<NodeId, ProbeAnswer> known = new TreeMap<>(lastAnswers);
     known.keySet().removeIf(isProbed.negate());
     return new PeerTable(
-            changed, addresses.only(isProbed), Collections.unmodifiableSortedMap(known), formats)
+            changed, addresses.only(isProbed), Collections.unmodifiableSortedMap(known))
         .withoutRejected();
   }
 
-  /** Changes the formats of this node, and removes the addresses of peers that it now rejects. */
-  PeerTable withFormats(FormatVersions changed) {
-    return new PeerTable(endpoints, addresses, lastAnswers, changed).withoutRejected();
-  }
-
   private PeerTable withoutRejected() {
-    return new PeerTable(endpoints, addresses.only(id -> !isRejected(id)), lastAnswers, formats);
+    return new PeerTable(endpoints, addresses.only(id -> !isRejected(id)), lastAnswers);
   }
 
   /**
@@ -90,7 +76,7 @@ record PeerTable(
         refusal(answer).isPresent()
             ? addresses.only(id -> !id.equals(probed.node()))
             : addresses.answered(answer, pathsOf(answer), nowMillis);
-    return new PeerTable(endpoints, updatedAddresses, withLast(probed.node(), answer), formats);
+    return new PeerTable(endpoints, updatedAddresses, withLast(probed.node(), answer));
   }
 
   private boolean isOfAnotherRing(ProbeAnswer answer) {
@@ -98,7 +84,7 @@ record PeerTable(
   }
 
   private RingPaths pathsOf(ProbeAnswer answer) {
-    if (!answer.formats().supports(Feature.RING_IDENTITY)) return RingPaths.DIRECT;
+
     return answer.ring().isNone() && endpoints.participants().containsKey(answer.id())
         ? RingPaths.ofEmptyMember(endpoints.identity())
         : RingPaths.of(answer.ring());
@@ -113,14 +99,10 @@ record PeerTable(
   }
 
   /** Adds a start of a node that the Pekko cluster reports. */
-  PeerTable reported(NodeStart reported, String address, Set<Feature> ofRoles) {
+  PeerTable reported(NodeStart reported, String address) {
     if (endpoints.of(reported.id()).isEmpty() || isRejected(reported.id())) return this;
-    RingPaths paths =
-        ofRoles.contains(Feature.RING_IDENTITY)
-            ? RingPaths.of(endpoints.identity())
-            : RingPaths.DIRECT;
-    return new PeerTable(
-        endpoints, addresses.reported(reported, address, paths, ofRoles), lastAnswers, formats);
+    RingPaths paths = RingPaths.of(endpoints.identity());
+    return new PeerTable(endpoints, addresses.reported(reported, address, paths), lastAnswers);
   }
 
   private boolean isRejected(NodeId id) {
@@ -128,10 +110,10 @@ record PeerTable(
   }
 
   private Optional<String> refusal(ProbeAnswer answer) {
-    return answer.refusal(endpoints.identity(), formats);
+    return answer.refusal(endpoints.identity());
   }
 
-  /** The answers of participants of the ring with a supported wire format. */
+  /** The answers of participants of the ring that are not rejected. */
   List<ProbeAnswer> ofParticipants(List<Probed> answers) {
     return answers.stream()
         .filter(this::counts)
@@ -143,13 +125,12 @@ record PeerTable(
 
   /** The reasons why {@code later} rejects nodes, unless this table has them too. */
   List<String> newRefusals(PeerTable later) {
-    boolean hasSameRules =
-        formats.equals(later.formats) && endpoints.identity().equals(later.endpoints.identity());
+    boolean hasSameRing = endpoints.identity().equals(later.endpoints.identity());
     List<String> reasons = new ArrayList<>();
     later.lastAnswers.forEach(
         (id, answer) -> {
           Optional<ProbeAnswer> before = Optional.ofNullable(lastAnswers.get(id));
-          if (hasSameRules && before.filter(answer::equals).isPresent()) return;
+          if (hasSameRing && before.filter(answer::equals).isPresent()) return;
           Optional<String> reason = later.refusal(answer);
           if (!reason.equals(before.flatMap(this::refusal))) reason.ifPresent(reasons::add);
         });
@@ -172,8 +153,6 @@ record PeerTable(
                 entry.address(),
                 entry.isReachable(reports.apply(entry), nowMillis),
                 false,
-                entry.hasAnswered(),
-                entry.features(),
                 entry.paths()));
   }
 
@@ -186,10 +165,7 @@ record PeerTable(
   PeerTable missed(Set<NodeId> probed, Set<NodeId> silent) {
     boolean isIsolated = (probed.size() - silent.size()) * MIN_ANSWERING_DIVISOR < probed.size();
     return new PeerTable(
-        endpoints,
-        isIsolated ? addresses : addresses.missed(silent),
-        withoutOtherRings(silent),
-        formats);
+        endpoints, isIsolated ? addresses : addresses.missed(silent), withoutOtherRings(silent));
   }
 
   /** The status must not name a node of another ring that has stopped. */
@@ -207,7 +183,7 @@ record PeerTable(
    */
   PeerTable after(Function<PeerAddresses.Entry, ClusterReport> reports, long nowMillis) {
     PeerAddresses next = addresses.after(reports, nowMillis);
-    return next == addresses ? this : new PeerTable(endpoints, next, lastAnswers, formats);
+    return next == addresses ? this : new PeerTable(endpoints, next, lastAnswers);
   }
 
   /**

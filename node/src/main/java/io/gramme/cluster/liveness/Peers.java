@@ -1,6 +1,5 @@
 package io.gramme.cluster.liveness;
 
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import java.util.Collection;
 import java.util.Map;
@@ -26,38 +25,14 @@ public record Peers(Map<NodeId, Peer> byId) {
    *     it reaches the current start
    * @param isReachable according to this node only (Dynamo §4.8: failure detection is local)
    * @param isSuspected whether the peer became unreachable a moment ago, so that it may be alive
-   * @param hasAnswered whether this start of the peer has answered a probe
-   * @param features those that the peer is known to support. Before its answer, only those of its
-   *     cluster roles and {@link Feature#REAP_MARKS} can be known
    * @param paths lead to its actors only while the address belongs to this ring
    */
   public record Peer(
-      NodeId id,
-      String address,
-      boolean isReachable,
-      boolean isSuspected,
-      boolean hasAnswered,
-      Set<Feature> features,
-      RingPaths paths) {
-
-    public Peer {
-      features = Set.copyOf(features);
-    }
+      NodeId id, String address, boolean isReachable, boolean isSuspected, RingPaths paths) {
 
     /** A peer whose actors have direct paths. */
-    public Peer(
-        NodeId id,
-        String address,
-        boolean isReachable,
-        boolean isSuspected,
-        boolean hasAnswered,
-        Set<Feature> features) {
-      this(id, address, isReachable, isSuspected, hasAnswered, features, RingPaths.DIRECT);
-    }
-
-    /** A peer of this version that has not answered a probe. */
     public Peer(NodeId id, String address, boolean isReachable, boolean isSuspected) {
-      this(id, address, isReachable, isSuspected, false, Set.of(Feature.WRITE_IDENTITIES));
+      this(id, address, isReachable, isSuspected, RingPaths.DIRECT);
     }
 
     /** A peer that is reachable or down. */
@@ -65,13 +40,8 @@ public record Peers(Map<NodeId, Peer> byId) {
       this(id, address, isReachable, false);
     }
 
-    /** Whether the peer is known to support a feature. */
-    public boolean supports(Feature feature) {
-      return features.contains(feature);
-    }
-
     Peer suspected(boolean isTrue) {
-      return new Peer(id, address, isReachable, isTrue, hasAnswered, features, paths);
+      return new Peer(id, address, isReachable, isTrue, paths);
     }
   }
 
@@ -93,12 +63,6 @@ public record Peers(Map<NodeId, Peer> byId) {
   public boolean isSuspected(NodeId id) {
     Peer peer = byId.get(id);
     return peer != null && peer.isSuspected();
-  }
-
-  /** Whether a peer has a known address, and is known to support a feature. */
-  public boolean supports(NodeId id, Feature feature) {
-    Peer peer = byId.get(id);
-    return peer != null && peer.supports(feature);
   }
 
   /** All reachable peers. */

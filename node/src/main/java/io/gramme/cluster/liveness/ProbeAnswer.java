@@ -1,13 +1,11 @@
 package io.gramme.cluster.liveness;
 
 import io.gramme.core.model.BuildVersion;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.RingIdentity;
 import io.gramme.documents.NodeSelf;
-import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,10 +20,9 @@ import java.util.Set;
  * @param http the HTTP address for other nodes, {@code host:port}
  * @param directoryId the id of its data directory
  * @param ringEpoch the epoch of its current ring; 0 if it has none
- * @param ring the identity of that ring; {@link RingIdentity#NONE} if it has none, or if an earlier
- *     version of Gramme sent the answer
+ * @param ring the identity of that ring; {@link RingIdentity#NONE} if it has none
  * @param formats the formats that it uses
- * @param version the version of its program; empty if an earlier version of Gramme sent the answer
+ * @param version the version of its program; empty for the first release
  * @param downAddresses addresses of earlier starts of any node that its cluster has not removed
  *     yet. A node with such an address cannot join
  * @param mark the highest reap mark of its disk
@@ -73,24 +70,23 @@ public record ProbeAnswer(
         FormatVersions.OURS,
         BuildVersion.OURS.number(),
         Set.of(),
-        ReapMark.UNKNOWN,
+        ReapMark.NEW,
         false,
         0);
   }
 
   /**
-   * The reason why this node is not a valid peer: it has another wire format, or it belongs to
-   * another ring and uses the address of a former peer.
+   * The reason why this node is not a valid peer: it has another wire format or too old a version,
+   * or it belongs to another ring and uses the address of a former peer.
    *
    * @param ofAsker the ring of the node that asks
-   * @param ours the formats of the node that asks
    */
-  public Optional<String> refusal(RingIdentity ofAsker, FormatVersions ours) {
+  public Optional<String> refusal(RingIdentity ofAsker) {
     return ofAsker.excludes(ring)
         ? Optional.of(
             "a node %s%s%s (ring %s instead of %s)%s"
                 .formatted(id, OF_ANOTHER_RING, http, ring, ofAsker, ring.remedyBeside(ofAsker)))
-        : formats.refusal(id, ours);
+        : formats.refusal(id, version);
   }
 
   /**
@@ -109,14 +105,6 @@ public record ProbeAnswer(
         && startCount == node.startCount()
         && directoryId.equals(node.directoryId())
         && http.equals(node.http());
-  }
-
-  /** The features of the node that this version has too. */
-  Set<Feature> features() {
-    Set<Feature> features = EnumSet.allOf(Feature.class);
-    features.removeIf(feature -> !formats.supports(feature));
-    if (mark.isKnown()) features.add(Feature.REAP_MARKS);
-    return features;
   }
 
   public boolean isInCluster() {

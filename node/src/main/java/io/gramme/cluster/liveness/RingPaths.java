@@ -13,7 +13,7 @@ import java.util.List;
  */
 public record RingPaths(String forData, String forGossip) {
 
-  /** For a released node, which has no such actor. */
+  /** The paths that lead to the actors of any ring. */
   public static final RingPaths DIRECT = new RingPaths("/user/", "/user/");
 
   /** Each frame contains the path. */

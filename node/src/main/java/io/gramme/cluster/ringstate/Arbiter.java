@@ -1,7 +1,6 @@
 package io.gramme.cluster.ringstate;
 
 import io.gramme.cluster.ringstate.RingProtocol.ProposeVersion;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.JournalError;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.RingId;
@@ -25,16 +24,14 @@ record Arbiter(NodeId node) {
   static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * The lowest member that can decide; empty if only earlier versions have answered.
+   * The lowest member that has answered; empty if none has.
    *
    * @param answering the nodes that have reported for the plan. Without force, a member is missing
    *     only if the plan removes it as lost
    */
   static Optional<Arbiter> of(RingState state, Set<NodeId> answering) {
-    Set<NodeId> unable = state.support().lacking(Feature.ARBITER, answering, true);
     return answering.stream()
         .filter(state.ring().orElseThrow()::isMember)
-        .filter(it -> !unable.contains(it))
         .min(Comparator.naturalOrder())
         .map(Arbiter::new);
   }

@@ -29,8 +29,8 @@ import java.util.TreeMap;
  * @param root of the {@link RingIdentity}, in hexadecimal digits
  * @param versions each in its binary form
  * @param progress the transfer marks in their binary form; empty if there are none
- * @param support the features of nodes. Released versions neither write nor read this field
- * @param founders of the identity. Versions up to 0.4.0 ignore this field
+ * @param support the features of nodes; absent in the journals of early versions
+ * @param founders of the identity; absent in journals up to 0.4.0
  */
 public record EncodedRingDelta(
     int format,

@@ -3,7 +3,6 @@ package io.gramme.cluster.ringstate;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.PeerEndpoints;
 import io.gramme.cluster.liveness.ProbeAnswer;
-import io.gramme.core.model.Feature;
 import io.gramme.core.ring.RingIdentity;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides when a ring of a released version gains its {@link RingIdentity}: all participants have
- * answered with this version, and none has one. Likewise, it closes the identity of a restored ring
+ * Decides when a ring of 0.4.0 or earlier gains its {@link RingIdentity}: all participants have
+ * answered as valid peers, and none has one. Likewise, it closes the identity of a restored ring
  * when all have the same. Any number of members can propose at once.
  *
  * @param ring the ring as this node stores it
@@ -37,7 +36,7 @@ record IdentityProposal(NodeDescriptor self, PeerEndpoints ring, long turns) {
 
   private boolean isFounder(ProbeAnswer answer) {
     return ring.participants().containsKey(answer.id())
-        && answer.formats().supports(Feature.RING_IDENTITY)
+        && answer.refusal(ring.identity()).isEmpty()
         && answer.ring().equals(ring.identity())
         && answer.ringEpoch() == ring.epoch();
   }

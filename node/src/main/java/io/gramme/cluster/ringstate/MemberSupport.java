@@ -9,7 +9,6 @@ import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.RingIdentity;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
@@ -33,7 +32,7 @@ public record MemberSupport(SortedMap<NodeId, Entry> entries) {
   /**
    * What one start of a node supports.
    *
-   * @param features their names, also those that only later versions have
+   * @param features their names, also those that only other versions check
    */
   public record Entry(long startCount, Set<String> features) {
 
@@ -105,32 +104,12 @@ public record MemberSupport(SortedMap<NodeId, Entry> entries) {
         });
   }
 
-  /**
-   * The nodes that prevent the use of a feature: those that lacked it at their last start. A node
-   * without an entry prevents only the first use, because later uses add no risk for it.
-   *
-   * @param isInUse whether the ring uses the feature already
-   */
-  public SortedSet<NodeId> lacking(Feature feature, Set<NodeId> nodes, boolean isInUse) {
+  /** The nodes that lacked a feature at their last start, or have no entry. */
+  public SortedSet<NodeId> lacking(Feature feature, Set<NodeId> nodes) {
     SortedSet<NodeId> lacking = new TreeSet<>(nodes);
     lacking.removeIf(
-        node ->
-            entries.containsKey(node)
-                ? entries.get(node).features().contains(feature.text())
-                : isInUse);
+        node -> entries.containsKey(node) && entries.get(node).features().contains(feature.text()));
     return lacking;
-  }
-
-  /**
-   * Whether the ring rejects a node, because it lacked a required feature at its last start.
-   *
-   * @param ours the formats of the ring
-   */
-  public boolean staysOut(NodeId node, FormatVersions ours) {
-    Entry entry = entries.get(node);
-    return entry != null
-        && Arrays.stream(Feature.values())
-            .anyMatch(each -> ours.requires(each) && !entry.features().contains(each.text()));
   }
 
   /** Equal values have equal digests; different ones almost never. The empty value has 0. */

@@ -16,7 +16,7 @@ import java.util.Objects;
  * @param addresses digest of the addresses
  * @param staging digest of the staged changes
  * @param support digest of the features of nodes; 0 from a version that does not store them
- * @param founders of the identity; released versions omit them
+ * @param founders of the identity
  */
 public record RingDigest(
     RingId root,

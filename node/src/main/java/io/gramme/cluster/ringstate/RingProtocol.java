@@ -162,7 +162,7 @@ public interface RingProtocol {
    *
    * @param objection the reason why the peer rejects the node; empty if it accepts it
    * @param earlierStart the latest other start of the node that the peer has seen, 0 if there is
-   *     none, or if a released node sent the reply
+   *     none
    * @param syncMark the highest one of the node's directory that the peer stores; 0 likewise
    */
   record IntroductionReply(NodeId from, String objection, long earlierStart, long syncMark)

@@ -133,8 +133,8 @@ public final class RingState {
   }
 
   /**
-   * The number of replicas that the next change fences; at most N while a node of an earlier
-   * version could own a partition.
+   * The number of replicas that the next change fences; at most N while a node of 0.6.0 could own a
+   * partition.
    *
    * @param maxReplicas the highest {@code n_val} of any bucket
    */
@@ -142,7 +142,7 @@ public final class RingState {
     Set<NodeId> nodes = new TreeSet<>(addresses().entries().keySet());
     nodes.addAll(ring().orElseThrow().participants());
     nodes.remove(self);
-    return support().lacking(Feature.FURTHER_REPLICAS, nodes, false).isEmpty() ? maxReplicas : 1;
+    return support().lacking(Feature.FURTHER_REPLICAS, nodes).isEmpty() ? maxReplicas : 1;
   }
 
   /**

@@ -9,7 +9,7 @@ import java.util.TreeMap;
  *
  * @param partitionBytes the approximate bytes of each stored partition
  * @param freeBytes the free space above the limit at which the node rejects writes; {@link
- *     Long#MAX_VALUE} if unknown. Versions up to 0.5.0 report the whole free space
+ *     Long#MAX_VALUE} if unknown
  * @param bytesPerSecond the recent transfer rate of this node; 0 if it has gained no partition
  */
 public record StorageReport(

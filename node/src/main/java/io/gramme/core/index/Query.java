@@ -68,4 +68,9 @@ public record Query(
     return range.entriesOf(
         new Key(bucket, key), reconciliation.resolve(siblings), declared, nowMillis);
   }
+
+  /** Whether a page needs one scan of each node. Otherwise it needs one of each replica. */
+  public boolean sharesScans() {
+    return range.index().hasEntries();
+  }
 }

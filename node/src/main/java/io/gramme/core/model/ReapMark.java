@@ -6,24 +6,16 @@ package io.gramme.core.model;
  * is therefore older than a reaped tombstone, and may contain the deleted value.
  *
  * @param stored highest number that the disk has stored; 0 for a new directory, which accepts any
- *     number, and below 0 for a node whose version stores none
+ *     number
  * @param agreed highest number that all members have stored, as far as this disk has recorded it
  */
 public record ReapMark(long stored, long agreed) {
-
-  /** A node whose version stores no reap marks. */
-  public static final ReapMark UNKNOWN = new ReapMark(-1, 0);
 
   /** A new directory, or one that is restored by force. */
   public static final ReapMark NEW = new ReapMark(0, 0);
 
   /** A directory or a backup of an earlier version. */
   public static final ReapMark FIRST = new ReapMark(1, 0);
-
-  /** Whether the node stores reap marks. */
-  public boolean isKnown() {
-    return stored >= 0;
-  }
 
   /** Whether all members have agreed on a higher number than this disk has stored. */
   public boolean isOlderThan(long theirAgreed) {

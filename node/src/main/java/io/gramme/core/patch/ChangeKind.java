@@ -1,7 +1,6 @@
 package io.gramme.core.patch;
 
 import io.gramme.core.model.Blob;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.Value;
 import java.util.Optional;
 
@@ -24,8 +23,8 @@ public interface ChangeKind {
    */
   record Result(Optional<Value> value, Blob reply) {}
 
-  /** The feature of the nodes that have this kind. Its text names the kind in messages. */
-  Feature feature();
+  /** The name of the kind in messages. It never changes. */
+  String name();
 
   /**
    * Whether the sender holds back later requests for the key until a change ends. Such a change

@@ -4,13 +4,14 @@ import io.gramme.core.codec.ByteReader;
 import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.Blob;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.Value;
 import java.util.Optional;
 
 /** The kind of change whose bytes are a {@link Patch}, and whose reply is a {@link PatchResult}. */
 public record PatchKind() implements ChangeKind {
+
+  public static final String NAME = "patch";
 
   private static final int RENEWAL = 0;
   private static final int MERGE = 1;
@@ -27,8 +28,8 @@ public record PatchKind() implements ChangeKind {
   }
 
   @Override
-  public Feature feature() {
-    return Feature.PATCH;
+  public String name() {
+    return NAME;
   }
 
   @Override

@@ -20,7 +20,7 @@ public final class RefusedCommands {
     SEVERAL_KEYS("it needs a transaction across keys"),
     SCRIPT("the script exceeds the supported part of Lua, or its limits"),
     LIMIT("it exceeds a limit of the port"),
-    RING("the ring lacks the bucket type redis, or a member has an earlier version");
+    RING("the ring lacks the bucket type redis");
 
     private final String text;
 

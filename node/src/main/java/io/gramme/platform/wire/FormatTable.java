@@ -2,7 +2,6 @@ package io.gramme.platform.wire;
 
 import io.gramme.core.codec.ByteReader;
 import io.gramme.core.codec.ByteWriter;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,18 +16,19 @@ public final class FormatTable<T, M> {
 
   private final String subject;
   private final Map<T, Format<T, ? extends M>> byTag = new HashMap<>();
-  private final Map<Class<?>, List<Format<T, ? extends M>>> byType = new HashMap<>();
+  private final Map<Class<?>, Format<T, ? extends M>> byType = new HashMap<>();
 
   /**
    * @param subject the word for a message in errors
-   * @throws IllegalArgumentException if two formats have the same tag
+   * @throws IllegalArgumentException if two formats have the same tag or type
    */
   public FormatTable(String subject, List<Format<T, ? extends M>> formats) {
     this.subject = subject;
     for (Format<T, ? extends M> format : formats) {
       if (byTag.put(format.tag(), format) != null)
         throw new IllegalArgumentException(subject + " '" + format.tag() + "' has two formats");
-      byType.computeIfAbsent(format.type(), type -> new ArrayList<>()).add(format);
+      if (byType.put(format.type(), format) != null)
+        throw new IllegalArgumentException(format.type() + " has two formats");
     }
   }
 
@@ -61,9 +61,8 @@ public final class FormatTable<T, M> {
   }
 
   private Format<T, ? extends M> formatOf(M message) {
-    for (Format<T, ? extends M> format : byType.getOrDefault(message.getClass(), List.of())) {
-      if (format.writes(message)) return format;
-    }
+    Format<T, ? extends M> format = byType.get(message.getClass());
+    if (format != null) return format;
     throw new IllegalArgumentException(message.getClass() + " does not leave its node");
   }
 }

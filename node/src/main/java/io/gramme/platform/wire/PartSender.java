@@ -104,7 +104,7 @@ public final class PartSender extends AbstractBehavior<PartSender.Command> {
   }
 
   private Behavior<Command> onTimeoutPassed(TimeoutPassed timeout) {
-    return giveUp(timeout.id(), "that node does not fetch it. It needs version 0.3.0 or later");
+    return giveUp(timeout.id(), "that node does not fetch it");
   }
 
   private Behavior<Command> giveUp(long id, String reason) {

@@ -29,7 +29,7 @@ public final class ReapMarks extends AbstractBehavior<ReapMarks.Command> {
   /**
    * The numbers on the disk after {@link StoreMark}.
    *
-   * @param ringEpoch the epoch of the member's ring after the write; 0 from versions up to 0.2.0
+   * @param ringEpoch the epoch of the member's ring after the write
    */
   public record MarkStored(long request, NodeId from, long stored, long agreed, long ringEpoch)
       implements ControlMessage {}

@@ -10,20 +10,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * The tombstones to reap and the nodes that take part.
  *
  * @param preference the preference list of the partition, with all members of the ring
  * @param leaving nodes that leave the ring and have not finished
- * @param storeMarks whether the versions of all these nodes store reap marks
  */
-public record ReapPlan(
-    List<NodeId> preference,
-    List<NodeId> leaving,
-    List<DeletedKey> tombstones,
-    boolean storeMarks) {
+public record ReapPlan(List<NodeId> preference, List<NodeId> leaving, List<DeletedKey> tombstones) {
 
   public ReapPlan {
     preference = List.copyOf(preference);
@@ -32,21 +26,16 @@ public record ReapPlan(
     if (preference.isEmpty()) throw new IllegalArgumentException("the preference list is empty");
   }
 
-  /**
-   * The plan of a partition before its tombstones are known.
-   *
-   * @param storesMarks whether the version of a node stores reap marks
-   */
-  public static ReapPlan of(Ring ring, int partition, Predicate<NodeId> storesMarks) {
+  /** The plan of a partition before its tombstones are known. */
+  public static ReapPlan of(Ring ring, int partition) {
     return new ReapPlan(
         ring.targetList(partition),
         ring.participants().stream().filter(node -> !ring.isMember(node)).toList(),
-        List.of(),
-        ring.participants().stream().allMatch(storesMarks));
+        List.of());
   }
 
   ReapPlan with(List<DeletedKey> others) {
-    return new ReapPlan(preference, leaving, others, storeMarks);
+    return new ReapPlan(preference, leaving, others);
   }
 
   /** All nodes that can store a deleted value. */

@@ -60,9 +60,8 @@ import java.util.Set;
  * can begin between two confirmations, and copy the value from the primary that confirms last. All
  * members are therefore asked again before the tombstones are reaped (Rechecking).
  *
- * <p>The round skips Marking if a participant runs a release without reap marks ({@link
- * ReapPlan#storeMarks}). A member with a later ring ends Marking: a node that has joined would lack
- * the mark too. The rounds of a node share one mark ({@link SharedMarks}).
+ * <p>A member with a later ring ends Marking: a node that has joined would lack the mark too. The
+ * rounds of a node share one mark ({@link SharedMarks}).
  *
  * <p>A failure ends the round, and a later round tries again. Late and repeated replies have no
  * effect.
@@ -248,11 +247,8 @@ public sealed interface ReapRound {
       if (!outstanding.isEmpty()) return Step.to(this);
       List<DeletedKey> proven = plan.tombstones().stream().filter(this::isStoredByAll).toList();
       if (proven.isEmpty()) return end(ReapEnding.NOT_HELD_BY_ALL, 0);
-      ReapPlan nodes = plan.with(List.of());
-      PackedTombstones packed = PackedTombstones.of(proven);
-      return plan.storeMarks()
-          ? Step.to(new Marking(nodes, packed), new AwaitMark())
-          : Draining.begin(nodes, packed);
+      return Step.to(
+          new Marking(plan.with(List.of()), PackedTombstones.of(proven)), new AwaitMark());
     }
 
     private boolean isStoredByAll(DeletedKey tombstone) {
@@ -266,7 +262,7 @@ public sealed interface ReapRound {
 
     @Override
     public Step<ReapRound, ReapEffect> onMarked() {
-      return Draining.begin(plan, packed);
+      return Step.to(new Draining(plan, packed), new AwaitDrained());
     }
 
     @Override
@@ -282,10 +278,6 @@ public sealed interface ReapRound {
 
   /** Waits until all messages have expired that a replica sent before it stored the tombstone. */
   record Draining(ReapPlan plan, PackedTombstones packed) implements ReapRound {
-
-    static Step<ReapRound, ReapEffect> begin(ReapPlan plan, PackedTombstones packed) {
-      return Step.to(new Draining(plan, packed), new AwaitDrained());
-    }
 
     @Override
     public Step<ReapRound, ReapEffect> onDeadline() {

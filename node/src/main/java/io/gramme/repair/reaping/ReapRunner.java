@@ -240,7 +240,8 @@ final class ReapRunner {
     public void awaitMark() {
       host.cancelTimer(page);
       listener.awaitsMark(request);
-      if (round instanceof ReapRound.Marking marking) reportProof(marking.packed());
+      if (round instanceof ReapRound.Marking marking)
+        listener.proven(page, new ReapSchedule.Proof(next, marking.packed().bytes().size()));
     }
 
     @Override
@@ -258,19 +259,13 @@ final class ReapRunner {
     @Override
     public void awaitDrained() {
       startTimer(dependencies.settings().reapDelay());
-      if (!(round instanceof ReapRound.Draining draining)) return;
       listener.draining(page, next);
-      if (!request.plan().storeMarks()) reportProof(draining.packed());
     }
 
     @Override
     public void report(ReapEnding ending, int reapedCount) {
       phase = Phase.FINISHED;
       listener.ended(page, next, ending, reapedCount);
-    }
-
-    private void reportProof(PackedTombstones packed) {
-      listener.proven(page, new ReapSchedule.Proof(next, packed.bytes().size()));
     }
 
     private void send(NodeId member, VnodeProtocol.Command command) {

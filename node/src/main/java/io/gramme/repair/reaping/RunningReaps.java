@@ -4,7 +4,6 @@ import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.config.NodeSettings.TombstoneSettings;
 import io.gramme.core.model.Blob;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.platform.stats.Backlogs;
@@ -29,7 +28,6 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -62,11 +60,9 @@ public final class RunningReaps implements Worker {
    * so it sends nothing to a process that has started at another address since.
    *
    * @param reachable the reachable nodes, including this one
-   * @param storesMarks whether the version of a member stores reap marks
    */
   public record Members(
       Set<NodeId> reachable,
-      Predicate<NodeId> storesMarks,
       BiConsumer<NodeId, VnodeProtocol.Command> vnodes,
       BiConsumer<NodeId, HintProtocol.CountHints> hints,
       BiConsumer<NodeId, ReapMarks.StoreMark> marks) {
@@ -86,7 +82,6 @@ public final class RunningReaps implements Worker {
         reachable.add(self);
         return new Members(
             reachable,
-            node -> node.equals(self) || peers.supports(node, Feature.REAP_MARKS),
             (node, command) -> vnodes.on(node, peers).tell(command),
             (node, command) -> hints.on(node, peers).tell(command),
             (node, command) -> marks.on(node, peers).tell(command));
@@ -190,7 +185,7 @@ public final class RunningReaps implements Worker {
 
   private void begin(Page page) {
     Ring now = ring.orElseThrow();
-    ReapPlan plan = ReapPlan.of(now, page.partition(), members.storesMarks());
+    ReapPlan plan = ReapPlan.of(now, page.partition());
     var request = new ReapRunner.Request(page, now, plan, members, refs);
     rounds.put(page.number(), new ReapRunner(host, dependencies, request, progress));
     tell(page.number(), ReapRunner::begin);

@@ -29,7 +29,7 @@ public interface HintProtocol {
    * Stores siblings for a target, merged with its existing hint for the key. The response is {@link
    * VnodeProtocol.Stored} or {@link VnodeProtocol.Refused}.
    *
-   * @param stamp the ring stamp of the write; {@link VnodeProtocol#UNFENCED} up to 0.4.0
+   * @param stamp the ring stamp of the write
    * @param siblings all siblings that the sender stores for the key, never a part of them
    */
   record StoreHint(
@@ -72,7 +72,7 @@ public interface HintProtocol {
    * Reads the hints of all targets for a key. The response is {@link VnodeProtocol.KeyRead} or
    * {@link VnodeProtocol.Refused}. It never counts as a verified "not found".
    *
-   * @param bytesLimit the maximum size of the values in the response; a released node ignores it
+   * @param bytesLimit the maximum size of the values in the response
    */
   record GetHints(
       long request,
@@ -86,8 +86,7 @@ public interface HintProtocol {
   /**
    * Counts the hints of all targets in a partition, and takes no more from former members.
    *
-   * @param participantsStamp of the sender's ring; 0 up to 0.4.0. A node with a lower one does not
-   *     respond
+   * @param participantsStamp of the sender's ring. A node with a lower one does not respond
    */
   record CountHints(
       long request,

@@ -55,7 +55,7 @@ public final class HintSerializer extends BinarySerializer {
             in -> new RangeRepaired(in.readNode(), in.readVarInt())));
   }
 
-  /** The stamp is an optional last field: versions up to 0.4.0 neither send nor read it. */
+  /** The stamp is an optional last field. */
   private static Format<String, CountHints> countHints(RefSerializer refs) {
     return format(
         "c",
@@ -114,7 +114,7 @@ public final class HintSerializer extends BinarySerializer {
         });
   }
 
-  /** The size limit is an optional last field: the first release neither sends nor reads it. */
+  /** The size limit is an optional last field. */
   private static Format<String, GetHints> getHints(RefSerializer refs) {
     return format(
         "l",

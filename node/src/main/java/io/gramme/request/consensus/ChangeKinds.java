@@ -1,7 +1,6 @@
 package io.gramme.request.consensus;
 
 import io.gramme.core.model.Expiry;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.Value;
 import io.gramme.core.patch.ChangeKind;
 import io.gramme.core.patch.ChangeTime;
@@ -22,38 +21,38 @@ public final class ChangeKinds {
 
   private static final Logger LOG = LoggerFactory.getLogger(ChangeKinds.class);
 
-  private final Map<Feature, ChangeKind> byFeature;
+  private final Map<String, ChangeKind> byName;
 
-  private ChangeKinds(Map<Feature, ChangeKind> byFeature) {
-    this.byFeature = byFeature;
+  private ChangeKinds(Map<String, ChangeKind> byName) {
+    this.byName = byName;
   }
 
   /**
    * The built-in kind and those of other modules.
    *
-   * @throws IllegalStateException if two kinds have the same feature
+   * @throws IllegalStateException if two kinds have the same name
    */
   public static ChangeKinds with(List<ChangeKind> more) {
     return new ChangeKinds(
         Stream.concat(Stream.of(new PatchKind()), more.stream())
-            .collect(Collectors.toUnmodifiableMap(ChangeKind::feature, kind -> kind)));
+            .collect(Collectors.toUnmodifiableMap(ChangeKind::name, kind -> kind)));
   }
 
   boolean isBlocking(KeyOperation.Change change) {
-    return byFeature.containsKey(change.kind()) && byFeature.get(change.kind()).isBlocking();
+    return byName.containsKey(change.kind()) && byName.get(change.kind()).isBlocking();
   }
 
   /** Empty if the kind is missing or fails. That must not end the other changes of a batch. */
   Optional<ChangeKind.Result> apply(
       KeyOperation.Change change, Optional<Value> value, ChangeTime time) {
     try {
-      ChangeKind kind = Optional.ofNullable(byFeature.get(change.kind())).orElseThrow();
+      ChangeKind kind = Optional.ofNullable(byName.get(change.kind())).orElseThrow();
       ChangeKind.Result result = kind.apply(change.content(), value, time);
       if (result.value().filter(it -> it.expiry() instanceof Expiry.After).isPresent())
         throw new IllegalStateException("the value has a lifetime instead of an expiry time");
       return Optional.of(result);
     } catch (RuntimeException e) {
-      LOG.error("Cannot run a change of the kind {}", change.kind().text(), e);
+      LOG.error("Cannot run a change of the kind {}", change.kind(), e);
       return Optional.empty();
     }
   }

@@ -2,7 +2,6 @@ package io.gramme.request.consensus;
 
 import io.gramme.cluster.liveness.Lateness;
 import io.gramme.core.causality.HybridClock;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.request.coordination.ReplicaSet;
 import io.gramme.request.coordination.running.Coordinators;
@@ -19,9 +18,6 @@ public interface ConsensusHost {
 
   /** The replica set in the current ring; empty while the node may not serve. */
   Optional<ReplicaSet> replicas(int partition, int n);
-
-  /** Whether the current start of a peer has reported a feature. */
-  boolean supports(NodeId peer, Feature feature);
 
   /** The judgment that all requests of the node share. */
   Lateness lateness();

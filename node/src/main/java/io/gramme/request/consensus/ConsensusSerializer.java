@@ -7,8 +7,6 @@ import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.codec.ByteReader;
 import io.gramme.core.codec.ByteWriter;
-import io.gramme.core.codec.MalformedBytesException;
-import io.gramme.core.model.Feature;
 import io.gramme.platform.wire.BinarySerializer;
 import io.gramme.platform.wire.Format;
 import io.gramme.platform.wire.FormatTable;
@@ -100,13 +98,13 @@ public final class ConsensusSerializer extends BinarySerializer {
             2,
             KeyOperation.Change.class,
             (it, out) -> {
-              out.writeText(it.kind().text()).writeBlob(it.content());
+              out.writeText(it.kind()).writeBlob(it.content());
               writeCondition(it.condition(), out);
               out.writeBoolean(it.isAlone());
             },
             in ->
                 new KeyOperation.Change(
-                    readKind(in), in.readBlob(), readCondition(in), in.readBoolean())));
+                    in.readText(), in.readBlob(), readCondition(in), in.readBoolean())));
   }
 
   private static void writeCondition(Condition condition, ByteWriter out) {
@@ -116,12 +114,6 @@ public final class ConsensusSerializer extends BinarySerializer {
 
   private static Condition readCondition(ByteReader in) {
     return new Condition(in.readList(ByteReader::readVarLong), in.readBoolean(), in.readLong());
-  }
-
-  private static Feature readKind(ByteReader in) {
-    String text = in.readText();
-    for (Feature each : Feature.values()) if (each.text().equals(text)) return each;
-    throw new MalformedBytesException("unknown kind of change " + text);
   }
 
   private static List<Format<Integer, ? extends Decision>> decisions() {

@@ -1,7 +1,6 @@
 package io.gramme.request.consensus;
 
 import io.gramme.core.model.Blob;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.Payload;
 
 /** What a request does with a consistent key. */
@@ -38,12 +37,12 @@ public sealed interface KeyOperation {
   /**
    * Applies a function to the current value if the condition holds.
    *
-   * @param kind the feature of its {@link io.gramme.core.patch.ChangeKind}
+   * @param kind the name of its {@link io.gramme.core.patch.ChangeKind}
    * @param content the argument of the function
    * @param isAlone whether the change shares its ballot with no other, so that its result has a
    *     revision. A change with a condition is always alone
    */
-  record Change(Feature kind, Blob content, Condition condition, boolean isAlone)
+  record Change(String kind, Blob content, Condition condition, boolean isAlone)
       implements KeyOperation {
 
     public Change {
@@ -51,7 +50,7 @@ public sealed interface KeyOperation {
     }
 
     /** A change without a condition, which may share a ballot. */
-    public static Change shared(Feature kind, Blob content) {
+    public static Change shared(String kind, Blob content) {
       return new Change(kind, content, Condition.NONE, false);
     }
 

@@ -7,7 +7,6 @@ import io.gramme.core.model.NodeId;
 import io.gramme.platform.stats.Metric;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.request.consensus.ConsensusProtocol.Address;
-import io.gramme.request.coordination.Reach;
 import io.gramme.request.coordination.ReplicaSet;
 import io.gramme.request.coordination.running.RequestEvent;
 import io.gramme.request.coordination.running.RequestHost;
@@ -15,7 +14,6 @@ import io.gramme.request.coordination.running.RequestScope;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -75,10 +73,8 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
     else chooseCoordinator();
   }
 
-  /** A round of an earlier version drops the writers, so a duel with it leaves outcomes unknown. */
   private void chooseCoordinator() {
-    if (request.hasEarlierVersion()) beginForwarding(request.reach().withLate(Set.of()));
-    else if (isContended()) beginForwarding(request.reach());
+    if (isContended()) beginForwarding();
     else {
       mayForward = true;
       runner.enterQueue();
@@ -89,14 +85,14 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
     return node.contended().onRequest(plan.key(), node.self(), host.nanoTime());
   }
 
-  private void beginForwarding(Reach reach) {
+  private void beginForwarding() {
     mayForward = false;
     List<NodeId> primaries =
         node.host()
             .replicas(plan.partition(), plan.replicas())
             .map(ReplicaSet::primaries)
             .orElse(List.of());
-    apply(ForwardRound.begin(primaries, node.self(), reach, kind()));
+    apply(ForwardRound.begin(primaries, node.self(), request.reach(), kind()));
   }
 
   private ForwardRound.Kind kind() {
@@ -115,7 +111,7 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
 
   @Override
   public void onTurn() {
-    if (mayForward && isContended() && runner.giveUpTurn()) beginForwarding(request.reach());
+    if (mayForward && isContended() && runner.giveUpTurn()) beginForwarding();
     else runner.onTurn();
   }
 
@@ -177,16 +173,10 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
     for (ForwardRound.Effect effect : step.effects()) effect.performOn(this);
   }
 
-  /**
-   * A primary with too many unacknowledged bytes counts as an unreachable one, and so does one that
-   * could not read the change.
-   */
+  /** A primary with too many unacknowledged bytes counts as an unreachable one. */
   @Override
   public void forward(NodeId to) {
-    boolean lacksKind =
-        plan.operation() instanceof KeyOperation.Change change
-            && !node.host().supports(to, change.kind());
-    if (lacksKind || !request.hasRoomFor(to, request.numberOf(0), plan.operation().bytes())) {
+    if (!request.hasRoomFor(to, request.numberOf(0), plan.operation().bytes())) {
       apply(forwarding.onUnreachable(to));
       return;
     }
@@ -222,9 +212,7 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
     lateness.onSent(primary, Work.READ, address.orElseThrow().id());
     Duration overdue = lateness.overdueAfter(Work.READ, List.of(primary));
     boolean canHedge =
-        !request.hasEarlierVersion()
-            && overdue.compareTo(request.replicaTimeout()) < 0
-            && overdue.compareTo(runner.timeLeft()) < 0;
+        overdue.compareTo(request.replicaTimeout()) < 0 && overdue.compareTo(runner.timeLeft()) < 0;
     if (canHedge) host.startTimer(TIMER, new RequestEvent.Overdue(), overdue);
     else waitAtMost(request.replicaTimeout());
   }

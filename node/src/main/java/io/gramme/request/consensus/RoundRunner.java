@@ -307,7 +307,7 @@ final class RoundRunner implements ConsensusEffect.Shell {
   @Override
   public void prepare(ConsensusEffect.Prepare prepare) {
     if (prepare.phase() > 1) node.stats().count(Metric.CONSENSUS_RETRIES);
-    if (lostDuels > 1 && !request.hasEarlierVersion()) askRivalsToGiveWay();
+    if (lostDuels > 1) askRivalsToGiveWay();
     messages.send(prepare).ifPresent(why -> apply(round.onRefusal(why)));
   }
 

@@ -74,7 +74,7 @@ public final class OutcomeFormats {
         format(2, NothingToDelete.class, (it, out) -> {}, in -> new NothingToDelete()));
   }
 
-  /** A disk error travels as the overload that released nodes send for it. */
+  /** A disk error travels as an overload, as version 0.6.0 sends it. */
   public static void writeRefusal(Refusal refusal, ByteWriter out) {
     Refusal sent = refusal instanceof DiskError it ? new Overloaded(it.kind().wireText()) : refusal;
     REFUSALS.write(sent, out.writeByte(REFUSALS.tagOf(sent)));

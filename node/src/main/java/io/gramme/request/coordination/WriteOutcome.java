@@ -19,16 +19,6 @@ public sealed interface WriteOutcome {
     return this;
   }
 
-  /** The outcome in a form that nodes without the identities of writes can read. */
-  default WriteOutcome forEarlierVersion() {
-    if (this instanceof Refused refused && refused.why() instanceof Refusal.FailedOnDisk)
-      return new Refused(new Refusal.OutcomeUnknown());
-    return this instanceof Refused refused && refused.why() instanceof Refusal.ContextOutdated
-        ? new Refused(
-            new Refusal.Overloaded("the context is older than a delete: read the key again"))
-        : this;
-  }
-
   /**
    * Enough replicas store the version.
    *

@@ -19,7 +19,7 @@ import java.util.Optional;
 record BucketFit(RecordBatch.Item item, BucketProperties bucket, boolean isConditional) {
 
   /** Whether an item is a counter under an ordinary key. */
-  static boolean isOldCounter(RecordBatch.Item item) {
+  private static boolean isOldCounter(RecordBatch.Item item) {
     return OldCounters.canBeIn(item.key().bucket())
         && item.siblings().dataType().equals(Optional.of(DataType.COUNTER));
   }

@@ -15,8 +15,6 @@ import io.gramme.request.coordination.Trace;
 import io.gramme.request.coordination.running.Coordinators;
 import io.gramme.service.AdminResult;
 import io.gramme.service.NodeView;
-import io.gramme.service.data.Buckets;
-import io.gramme.service.data.MarkedFeature;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +39,6 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
  * @param coordinators run the merges of a batch as one request
  * @param hints ref of this node's hints, which record range repairs
  * @param admission grants slices for background work
- * @param buckets records the features that the imported records use
  * @param rounds implements {@link ConditionalWrites#write}
  * @param counter adds merged records to the rate of writes; consensus rounds count themselves.
  *     Imports are no part of the latency of clients, by which admission control would slow them for
@@ -53,7 +50,6 @@ public record RecordImport(
     ActorRef<Coordinators.Command> coordinators,
     ActorRef<HintProtocol.Command> hints,
     ActorRef<Admission.Command> admission,
-    Buckets buckets,
     BiFunction<RecordBatch, Duration, CompletionStage<List<Optional<Refusal>>>> rounds,
     IntConsumer counter,
     ActorSystem<?> system) {
@@ -90,30 +86,8 @@ public record RecordImport(
                   ROUND_TIMEOUT,
                   terms,
                   left -> rounds.apply(batch, left).thenApply(this::conditionalResult)));
-    Supplier<CompletionStage<AdminResult>> merges =
-        () -> within(TIMEOUT, terms, left -> all(records, terms.isConfirmation(), left));
-    return using(
-        MarkedFeature.OLD_COUNTERS,
-        batch.items().stream().anyMatch(BucketFit::isOldCounter),
-        () ->
-            using(
-                MarkedFeature.EXPIRING_STATES,
-                batch.items().stream().anyMatch(item -> item.siblings().hasExpiringState()),
-                () -> whenAdmitted(batch, merges)));
-  }
-
-  private CompletionStage<AdminResult> using(
-      MarkedFeature feature, boolean isUsed, Supplier<CompletionStage<AdminResult>> work) {
-    if (!isUsed) return work.get();
-    return feature
-        .obstacle(buckets)
-        .thenCompose(obstacle -> obstacle.map(RecordImport::refused).orElseGet(work));
-  }
-
-  private static CompletionStage<AdminResult> refused(MarkedFeature.Obstacle obstacle) {
-    return obstacle.kind() == MarkedFeature.Obstacle.Kind.RETRY
-        ? noAnswer("the journal of this node")
-        : CompletableFuture.completedStage(AdminResult.refused(obstacle.sentence()));
+    return whenAdmitted(
+        batch, () -> within(TIMEOUT, terms, left -> all(records, terms.isConfirmation(), left)));
   }
 
   private CompletionStage<AdminResult> whenAdmitted(

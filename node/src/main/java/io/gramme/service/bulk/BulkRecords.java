@@ -33,12 +33,6 @@ public interface BulkRecords {
    */
   record Deleted(int keys, Range rest, boolean isCertain) {}
 
-  /**
-   * The keys that one request should have now. A command writes as many as it has read, and a
-   * member with an earlier version receives a message for each.
-   */
-  int maxKeys();
-
   /** The primaries that must confirm a key of a bucket, also in a read of its own. */
   Quorum readQuorum(Bucket bucket);
 

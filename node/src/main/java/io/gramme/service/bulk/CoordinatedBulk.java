@@ -5,7 +5,6 @@ import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Bucket;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.quorum.Quorum;
@@ -63,14 +62,6 @@ public final class CoordinatedBulk implements BulkRecords {
     this.view = view;
     this.coordinators = coordinators;
     this.imports = imports;
-  }
-
-  @Override
-  public int maxKeys() {
-    return view.peers().byId().values().stream()
-            .allMatch(it -> !it.isReachable() || it.supports(Feature.RANGES))
-        ? RecordBatch.MAX_ITEMS
-        : RecordBatch.SLICE_ITEMS;
   }
 
   @Override
@@ -155,7 +146,7 @@ public final class CoordinatedBulk implements BulkRecords {
 
   private Optional<BulkReads.Situation> rangeSituation(Start start) {
     boolean exists = start.partition() < view.ring().map(Ring::partitions).orElse(0);
-    return situation(peer -> peer.supports(Feature.RANGES)).filter(any -> exists);
+    return situation().filter(any -> exists);
   }
 
   @Override
@@ -208,10 +199,10 @@ public final class CoordinatedBulk implements BulkRecords {
   }
 
   private Optional<BulkReads> reads(Bucket bucket) {
-    return situation(peer -> true).flatMap(it -> BulkReads.of(it, bucket));
+    return situation().flatMap(it -> BulkReads.of(it, bucket));
   }
 
-  private Optional<BulkReads.Situation> situation(Predicate<Peers.Peer> mayBeAsked) {
+  private Optional<BulkReads.Situation> situation() {
     Optional<Ring> ring = view.ring().filter(known -> view.membershipStatus().mayServe());
     Optional<BucketCatalog> catalog = view.catalog();
     if (ring.isEmpty() || catalog.isEmpty()) return Optional.empty();
@@ -220,15 +211,15 @@ public final class CoordinatedBulk implements BulkRecords {
             ring.get(),
             catalog.get(),
             view.antiEntropy().raised(),
-            nearestFirst(mayBeAsked),
+            nearestFirst(),
             view.clock().time()));
   }
 
-  private List<NodeId> nearestFirst(Predicate<Peers.Peer> mayBeAsked) {
+  private List<NodeId> nearestFirst() {
     // Other threads change the distances, so each is read once.
     Map<NodeId, Long> ranks = new HashMap<>();
     for (Peers.Peer peer : view.peers().byId().values())
-      if (mayBeAsked.test(peer)) ranks.put(peer.id(), view.lateness().distanceRank(peer.id()));
+      ranks.put(peer.id(), view.lateness().distanceRank(peer.id()));
     ranks.put(self, -1L);
     List<NodeId> members = new ArrayList<>(ranks.keySet());
     members.sort(Comparator.comparing(ranks::get));

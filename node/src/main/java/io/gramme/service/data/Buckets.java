@@ -3,7 +3,6 @@ package io.gramme.service.data;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.RequestFailure;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -74,46 +73,6 @@ public interface Buckets {
    * @param change valid properties
    */
   CompletionStage<Changed> changeType(String type, Map<String, Object> change);
-
-  /**
-   * The other members that prevent the creation of a type with a convergent data type, by the
-   * features that the ring has stored for them.
-   */
-  List<String> membersWithoutDataTypes();
-
-  /**
-   * The other members that prevent a use of a feature.
-   *
-   * @param isInUse whether the ring has used it
-   */
-  List<String> membersWithout(MarkedFeature feature, boolean isInUse);
-
-  /** The other members that prevent the creation of a consistent type. */
-  List<String> membersWithoutConsistentTypes();
-
-  /** The other members that prevent a new change feed. */
-  List<String> membersWithoutFeeds();
-
-  /** The other members that prevent the declaration of an index. */
-  List<String> membersWithoutFieldIndexes();
-
-  /**
-   * The other members that need all declarations of a bucket as one value, and lack the later
-   * kinds.
-   */
-  List<String> membersWithoutSingleIndexes();
-
-  /** The other members that prevent a query in descending order. */
-  List<String> membersWithoutDescendingQueries();
-
-  /** The members that are not known to follow {@link BucketProperties#putsOnce}. */
-  List<String> membersWithoutPutOnce();
-
-  /** The other members that prevent a renewal outside of consistent types. */
-  List<String> membersWithoutPatch();
-
-  /** The other members that prevent a write of a sorted set. */
-  List<String> membersWithoutSortedSets();
 
   /** The number of members of the ring. */
   int members();

@@ -34,8 +34,7 @@ public interface DerivedWrites {
 
   /**
    * Updates a key whose bucket has a convergent data type. In the type {@code default}, it
-   * increments an old counter. Before that, and before an update with a lifetime, ask {@link
-   * MarkedFeature#obstacle}.
+   * increments an old counter.
    *
    * @param seen the context of the client's last read; removes concern only what it covers
    */

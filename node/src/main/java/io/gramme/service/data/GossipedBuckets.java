@@ -7,8 +7,6 @@ import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.cluster.catalog.CatalogKeeper;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Deadline;
-import io.gramme.core.model.Feature;
-import io.gramme.core.model.NodeId;
 import io.gramme.core.model.RequestFailure;
 import io.gramme.request.coordination.forecast.Forecast;
 import io.gramme.request.coordination.forecast.NodeConditions;
@@ -16,13 +14,11 @@ import io.gramme.service.NodeView;
 import io.gramme.service.status.Admin;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Scheduler;
@@ -36,11 +32,6 @@ public final class GossipedBuckets implements Buckets {
   private final NodeView view;
   private final ActorRef<BucketKeeper.Command> keeper;
   private final Scheduler scheduler;
-
-  /** The members without a feature, and the objects from which they follow. */
-  private record Lacking(Object ring, Object state, Object answers, List<String> members) {}
-
-  private final Map<Feature, Lacking> lastLacking = new ConcurrentHashMap<>();
 
   public GossipedBuckets(
       NodeView view, ActorRef<BucketKeeper.Command> keeper, Scheduler scheduler) {
@@ -91,47 +82,6 @@ public final class GossipedBuckets implements Buckets {
   }
 
   @Override
-  public List<String> membersWithoutDataTypes() {
-    return membersLacking(Feature.DATA_TYPES, catalog().hasDataTypes());
-  }
-
-  @Override
-  public List<String> membersWithout(MarkedFeature feature, boolean isInUse) {
-    return membersLacking(feature.feature(), isInUse);
-  }
-
-  @Override
-  public List<String> membersWithoutConsistentTypes() {
-    return membersLacking(Feature.CONSISTENT_TYPES, catalog().hasConsistentTypes());
-  }
-
-  @Override
-  public List<String> membersWithoutPutOnce() {
-    return membersLacking(Feature.PUT_ONCE, false);
-  }
-
-  @Override
-  public List<String> membersWithoutFeeds() {
-    return membersLacking(Feature.CHANGE_FEEDS, catalog().hasHadFeeds());
-  }
-
-  @Override
-  public List<String> membersWithoutFieldIndexes() {
-    return membersLacking(Feature.FIELD_INDEXES, false);
-  }
-
-  @Override
-  public List<String> membersWithoutSingleIndexes() {
-    return membersLacking(Feature.SINGLE_INDEXES, catalog().hasSingleIndexes());
-  }
-
-  /** A query asks no member of an unknown version, so such a member prevents none. */
-  @Override
-  public List<String> membersWithoutDescendingQueries() {
-    return membersLacking(Feature.DESCENDING_QUERIES, true);
-  }
-
-  @Override
   public Map<Bucket, Map<String, Object>> ownProperties() {
     BucketCatalog catalog = catalog();
     Map<Bucket, Map<String, Object>> all = new HashMap<>();
@@ -140,31 +90,6 @@ public final class GossipedBuckets implements Buckets {
         all.put(new Bucket(scope.type(), scope.bucket()), catalog.ownProperties(scope));
     all.values().removeIf(Map::isEmpty);
     return all;
-  }
-
-  @Override
-  public List<String> membersWithoutPatch() {
-    return oftenLacking(Feature.PATCH);
-  }
-
-  @Override
-  public List<String> membersWithoutSortedSets() {
-    return oftenLacking(Feature.SORTED_SETS);
-  }
-
-  /** Each write asks, and the work for a new answer grows with the ring. */
-  private List<String> oftenLacking(Feature feature) {
-    if (view.ring().isEmpty()) return List.of();
-    Object ring = view.ring().orElseThrow();
-    Object state = view.state();
-    Object answers = view.probeAnswers();
-    Optional<Lacking> known =
-        Optional.ofNullable(lastLacking.get(feature))
-            .filter(it -> it.ring() == ring && it.state() == state && it.answers() == answers);
-    if (known.isPresent()) return known.get().members();
-    List<String> members = membersLacking(feature, false);
-    lastLacking.put(feature, new Lacking(ring, state, answers, members));
-    return members;
   }
 
   @Override
@@ -185,10 +110,6 @@ public final class GossipedBuckets implements Buckets {
   @Override
   public int ringReplicas() {
     return view.ring().orElseThrow().version().replicas();
-  }
-
-  private List<String> membersLacking(Feature feature, boolean isInUse) {
-    return view.membersLacking(feature, isInUse).stream().map(NodeId::value).toList();
   }
 
   @Override

@@ -112,7 +112,7 @@ public interface KeyValue extends DerivedWrites {
 
   /**
    * Reads a key whose bucket {@linkplain #allowsRenewedVersions allows it}, and extends the
-   * lifetime of its value. Ask {@link Buckets#membersWithoutPatch} first.
+   * lifetime of its value.
    *
    * @param options with a lifetime above 0; the read and the write share its timeout
    */

@@ -10,7 +10,7 @@ import io.gramme.request.coordination.WriteOutcome;
 
 /**
  * Riak's old counters: states of {@link DataType#COUNTER} under ordinary keys of the type {@code
- * default}. A write of one needs {@link MarkedFeature#OLD_COUNTERS}.
+ * default}.
  */
 public final class OldCounters {
 

@@ -5,7 +5,6 @@ import io.gramme.core.index.TermEntry;
 import io.gramme.core.index.TermRange;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
-import io.gramme.core.model.Feature;
 import io.gramme.core.quorum.Quorum;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.service.NodeView;
@@ -52,10 +51,8 @@ public record QuorumListing(Listing single, Queries queries, NodeView view) impl
     return page;
   }
 
-  private boolean isQuery(Keys keys, Position from) {
-    return from.equals(Position.START)
-        ? keys.needsQuorum() && view.membersLacking(Feature.QUORUM_LISTS, true).isEmpty()
-        : from.partition() == ALL_PARTITIONS;
+  private static boolean isQuery(Keys keys, Position from) {
+    return from.equals(Position.START) ? keys.needsQuorum() : from.partition() == ALL_PARTITIONS;
   }
 
   private Queries.PageRequest request(Bucket bucket, Position from, int max, Duration timeout) {

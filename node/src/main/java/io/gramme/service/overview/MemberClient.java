@@ -13,8 +13,7 @@ public interface MemberClient {
    *
    * @param hostPort the HTTP address of the member
    * @param asker the id of this node
-   * @return completes within seconds and never fails; empty without a response, and {@link
-   *     MemberReport#NONE} if the member has an earlier version
+   * @return completes within seconds and never fails; empty without a response
    */
   CompletionStage<Optional<MemberReport>> report(String hostPort, NodeId asker);
 }

@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * @param known the element of {@link Admin#members}
  * @param report empty if this node does not reach the member, or if the member does not respond;
- *     {@link MemberReport#NONE} from an earlier version, and before the first response
+ *     {@link MemberReport#NONE} before the first response
  * @param unavailableSinceMillis the time since which this node does not reach the member, or does
  *     not receive its report, in milliseconds since 1970; 0 if it does
  * @param installation how an operator starts the member

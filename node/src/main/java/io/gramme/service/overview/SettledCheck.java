@@ -61,9 +61,8 @@ record SettledCheck(
           : Optional.of("this node is starting");
     if (!member.known().isReachable())
       return Optional.of(member.id() + " responds, but is not connected to this node");
-    // The first release has neither reports nor a version.
-    if (!member.hasAnswered() && !member.known().version().isEmpty())
-      return Optional.of(member.id() + " has not reported its state");
+
+    if (!member.hasAnswered()) return Optional.of(member.id() + " has not reported its state");
     if (report.unreachable().contains(self.value()))
       return Optional.of(member.id() + " does not reach this node");
     return report.hints().waitFor(self.value())

@@ -8,7 +8,6 @@ import io.gramme.cluster.liveness.Lateness;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.core.index.Query;
 import io.gramme.core.model.Bucket;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.platform.admission.Admission;
@@ -120,7 +119,6 @@ public final class CoordinatedQueries implements Queries {
 
   private Optional<QueryPlan> plan(Query query) {
     Bucket bucket = query.bucket();
-    Feature needed = featureOf(query);
     Optional<Ring> ring = view.ring().filter(known -> view.membershipStatus().mayServe());
     Optional<BucketCatalog> catalog = view.catalog();
     Optional<BucketProperties> properties = catalog.flatMap(all -> all.of(bucket));
@@ -134,29 +132,15 @@ public final class CoordinatedQueries implements Queries {
             properties.get(),
             self,
             node ->
-                (node.equals(self) ? Standing.REACHABLE : standing(node, peers, needed))
+                (node.equals(self) ? Standing.REACHABLE : standing(node, peers))
                     .orLate(late.contains(node)),
             catalog.get().mayHaveNewReplicas(bucket, view.nowMillis()),
-            FilledReplicas.count(BucketCatalog.Scope.of(bucket), catalog.get(), raised),
-            peers.byId().values().stream().noneMatch(CoordinatedQueries::scansEachPartition)));
+            FilledReplicas.count(BucketCatalog.Scope.of(bucket), catalog.get(), raised)));
   }
 
-  /** The latest feature that a replica needs for a query. */
-  private static Feature featureOf(Query query) {
-    if (query.range().isDescending()) return Feature.DESCENDING_QUERIES;
-    return query.declared().isEmpty() ? Feature.INDEXES : Feature.FIELD_INDEXES;
-  }
-
-  private static boolean scansEachPartition(Peers.Peer peer) {
-    return (peer.isReachable() || peer.isSuspected())
-        && peer.supports(Feature.INDEXES)
-        && !peer.supports(Feature.SHARED_SCANS);
-  }
-
-  private static Standing standing(NodeId node, Peers peers, Feature needed) {
+  private static Standing standing(NodeId node, Peers peers) {
     Peers.Peer peer = peers.byId().get(node);
     if (peer == null || !(peer.isReachable() || peer.isSuspected())) return Standing.UNREACHABLE;
-    if (!peer.supports(needed)) return Standing.WITHOUT_INDEXES;
     return peer.isReachable() ? Standing.REACHABLE : Standing.SUSPECTED;
   }
 

@@ -15,7 +15,7 @@ public interface IndexBuilds {
    * The members that do not serve queries of an index.
    *
    * @param building those that have not built its declaration yet
-   * @param unreachable those that have not responded, or have an earlier version
+   * @param unreachable those that have not responded
    * @param isBuilt whether every later query with the R of the bucket is complete or fails: no
    *     member builds, and the unreachable ones, which may lack the declaration, cannot answer
    *     among themselves

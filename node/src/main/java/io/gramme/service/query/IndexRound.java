@@ -215,7 +215,7 @@ public final class IndexRound {
    * the page. The next page scans each surplus entry again.
    */
   private QueryEffect search(RingMerge.Frame frame, List<Target> targets) {
-    boolean isShared = plan.sharesScans(request.query());
+    boolean isShared = request.query().sharesScans();
     long partitions = isShared ? targets.size() : 1;
     double share = (double) partitions * request.max() / plan.ring().partitions();
     long enough = (long) (share + Math.min(share, 4 * Math.sqrt(share)));

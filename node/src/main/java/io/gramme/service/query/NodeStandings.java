@@ -61,7 +61,7 @@ final class NodeStandings {
       }
       case LATE -> Preference.DOUBTFUL;
       case SUSPECTED -> Preference.SUSPECTED;
-      case UNREACHABLE, WITHOUT_INDEXES -> Preference.UNUSABLE;
+      case UNREACHABLE -> Preference.UNUSABLE;
     };
   }
 
@@ -69,7 +69,6 @@ final class NodeStandings {
     return switch (plan.standing().apply(node)) {
       case REACHABLE, LATE, SUSPECTED -> Optional.empty();
       case UNREACHABLE -> Optional.of(Obstacle.UNREACHABLE);
-      case WITHOUT_INDEXES -> Optional.of(Obstacle.WITHOUT_INDEXES);
     };
   }
 }

@@ -6,7 +6,6 @@ import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 public enum Obstacle {
   UNREACHABLE("unreachable"),
   SILENT("no response in time"),
-  WITHOUT_INDEXES("an earlier version without indexes, or started a moment ago"),
   STARTING("still starting"),
   BUILDING("indexes are still being built"),
   UNVERIFIED("data may be missing until anti-entropy has compared the replicas"),

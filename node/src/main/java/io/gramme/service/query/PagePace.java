@@ -58,7 +58,7 @@ final class PagePace {
   /** The cost of a page, as a number of partitions that have scans of their own. */
   static int costOf(QueryPlan plan, Query query) {
     int partitions = plan.ring().partitions();
-    if (!plan.sharesScans(query)) return partitions;
+    if (!query.sharesScans()) return partitions;
     int ofNodes = COST_OF_NODE * plan.ring().participants().size();
     return Math.min(partitions, ofNodes + partitions / SHARING_FACTOR);
   }

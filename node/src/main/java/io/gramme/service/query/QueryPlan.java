@@ -2,7 +2,6 @@ package io.gramme.service.query;
 
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.causality.Reconciliation;
-import io.gramme.core.index.Query;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.quorum.Quorum;
@@ -25,7 +24,6 @@ import java.util.stream.IntStream;
  * @param mayHaveNewReplicas whether {@code n_val} was set so recently that primaries may lack keys
  * @param filledReplicas number of replicas that have all keys: {@code n_val}, or the former one
  *     until anti-entropy has filled the others
- * @param hasSharedScans whether each node that a query may ask scans its terms at once
  */
 public record QueryPlan(
     Ring ring,
@@ -33,8 +31,7 @@ public record QueryPlan(
     NodeId self,
     Function<NodeId, Standing> standing,
     boolean mayHaveNewReplicas,
-    int filledReplicas,
-    boolean hasSharedScans) {
+    int filledReplicas) {
 
   /** Whether a query may ask a node. */
   public enum Standing {
@@ -43,9 +40,7 @@ public record QueryPlan(
     LATE,
     /** It became unreachable a moment ago, and is asked only if the query would otherwise fail. */
     SUSPECTED,
-    UNREACHABLE,
-    /** It has not reported that it can decode a query. */
-    WITHOUT_INDEXES;
+    UNREACHABLE;
 
     public Standing orLate(boolean isLate) {
       return isLate && this == REACHABLE ? LATE : this;
@@ -86,11 +81,6 @@ public record QueryPlan(
   /** The resolution that reads apply to stored siblings. */
   Reconciliation reconciliation() {
     return new RequestPlanner(ring, bucket).policy().reconciliation();
-  }
-
-  /** Whether a page needs one scan of each node. Otherwise it needs one of each replica. */
-  boolean sharesScans(Query query) {
-    return hasSharedScans && query.range().index().hasEntries();
   }
 
   /** The R of a query in a group of this size. As for a read, it can exceed the size. */

@@ -90,7 +90,7 @@ final class RingMerge {
   private long heldBytes;
 
   RingMerge(PageRequest request, QueryPlan plan, NodeStandings nodes, TermEntry start) {
-    this(request, plan, nodes, start, plan.sharesScans(request.query()));
+    this(request, plan, nodes, start, request.query().sharesScans());
   }
 
   private RingMerge(
@@ -101,7 +101,7 @@ final class RingMerge {
       boolean hasGroups) {
     this.start = start;
     this.nodes = nodes;
-    sharesScans = plan.sharesScans(request.query());
+    sharesScans = request.query().sharesScans();
     taken = start;
     TermOrder order = request.query().range().order();
     ready = new PriorityQueue<>(Comparator.comparing(PartitionMerge::firstEntry, order));

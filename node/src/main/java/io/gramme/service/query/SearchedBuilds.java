@@ -10,7 +10,6 @@ import io.gramme.core.index.TermEntry;
 import io.gramme.core.index.TermRange;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.hints.DeliveryWindow.Progress;
 import io.gramme.replica.vnode.protocol.BatchProtocol.ReplyBatch;
@@ -75,8 +74,7 @@ public record SearchedBuilds(
 
   private CompletableFuture<State> ask(NodeId member, TermSearch search) {
     Peers peers = view.peers();
-    if (!member.equals(self)
-        && !(peers.isReachable(member) && peers.supports(member, Feature.FIELD_INDEXES)))
+    if (!member.equals(self) && !peers.isReachable(member))
       return CompletableFuture.completedFuture(State.UNREACHABLE);
     List<Target> any = List.of(new Target(0, 0, VnodeProtocol.UNFENCED));
     long deadlineMillis = view.nowMillis() + TIMEOUT.toMillis();

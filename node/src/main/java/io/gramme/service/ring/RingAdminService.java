@@ -10,7 +10,6 @@ import io.gramme.cluster.ringstate.SeedClient;
 import io.gramme.cluster.tls.NodeTls;
 import io.gramme.config.NodeSettings.NewRingSettings;
 import io.gramme.core.model.Endpoint;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.plan.Change;
@@ -162,8 +161,7 @@ public final class RingAdminService implements RingAdmin {
         .meet(at)
         .thenCompose(
             contact -> {
-              Optional<String> problem =
-                  RingCreationCheck.problem(contact, dependencies.view().formats());
+              Optional<String> problem = RingCreationCheck.problem(contact);
               if (problem.isPresent()) return done(AdminResult.refused(problem.get()));
               NodeDescriptor newNode = contact.node().orElseThrow().descriptor();
               var support = MemberSupport.of(newNode, contact.node().orElseThrow().formats());
@@ -364,18 +362,10 @@ public final class RingAdminService implements RingAdmin {
         old.isEmpty()
             ? new Change.Join(descriptor.member())
             : new Change.Replace(new NodeId(old.get()), descriptor.member());
-    // The new node must also accept TLS and the formats of the ring, and its request does not show
-    // that.
-    boolean needsContact =
-        encrypts() || dependencies.view().formats().wire() > Feature.FIRST_FORMAT;
-    return needsContact && Endpoint.isValid(descriptor.http())
+    // The request does not show the version of the new node, or whether it accepts TLS.
+    return Endpoint.isValid(descriptor.http())
         ? admit(new Endpoint(descriptor.http()), met -> change)
         : stageNewNode(change, descriptor, MemberSupport.EMPTY);
-  }
-
-  /** Whether this node sends only TLS to other nodes. */
-  private boolean encrypts() {
-    return dependencies.view().tls().filter(NodeTls::encrypts).isPresent();
   }
 
   private static CompletionStage<AdminResult> done(AdminResult result) {

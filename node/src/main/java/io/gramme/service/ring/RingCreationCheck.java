@@ -1,6 +1,5 @@
 package io.gramme.service.ring;
 
-import io.gramme.cluster.liveness.FormatVersions;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.core.model.Endpoint;
 import io.gramme.core.model.NodeId;
@@ -43,7 +42,7 @@ record RingCreationCheck(List<NodeDescriptor> descriptors, List<String> problems
     Map<NodeId, Endpoint> known = new HashMap<>();
     List<NodeDescriptor> descriptors = new ArrayList<>();
     for (Contact each : contacts) {
-      Optional<String> problem = problem(each, known, FormatVersions.OURS);
+      Optional<String> problem = problem(each, known);
       if (problem.isPresent()) {
         problems.add(problem.get());
       } else {
@@ -57,17 +56,12 @@ record RingCreationCheck(List<NodeDescriptor> descriptors, List<String> problems
     return new RingCreationCheck(descriptors, problems);
   }
 
-  /**
-   * The reason why a node cannot become a member; empty if it can.
-   *
-   * @param ours the formats of the members
-   */
-  static Optional<String> problem(Contact contact, FormatVersions ours) {
-    return problem(contact, Map.of(), ours);
+  /** The reason why a node cannot become a member; empty if it can. */
+  static Optional<String> problem(Contact contact) {
+    return problem(contact, Map.of());
   }
 
-  private static Optional<String> problem(
-      Contact contact, Map<NodeId, Endpoint> known, FormatVersions ours) {
+  private static Optional<String> problem(Contact contact, Map<NodeId, Endpoint> known) {
     if (contact.certificateProblem().isPresent())
       return contact
           .certificateProblem()
@@ -91,6 +85,6 @@ record RingCreationCheck(List<NodeDescriptor> descriptors, List<String> problems
               + contact.at()
               + " is in a ring already, of epoch "
               + node.ringEpoch());
-    return node.formats().refusal(id, ours);
+    return node.formats().refusal(id, node.version());
   }
 }

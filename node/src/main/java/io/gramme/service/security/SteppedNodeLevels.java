@@ -59,7 +59,7 @@ public final class SteppedNodeLevels implements NodeLevels {
 
   @Override
   public boolean hadCertificate(NodeId member) {
-    return !view.membersLacking(Feature.TLS, false).contains(member);
+    return !view.membersLacking(Feature.TLS).contains(member);
   }
 
   @Override
@@ -130,8 +130,7 @@ public final class SteppedNodeLevels implements NodeLevels {
           ? Optional.empty()
           : Optional.of(member + " is unreachable, and not known to have a certificate");
     Optional<TlsReport> report = tls.report(member);
-    if (report.isEmpty())
-      return Optional.of(member + " has no certificate, or its version does not support TLS");
+    if (report.isEmpty()) return Optional.of(member + " has no certificate");
     if (!report.get().level().equals(tls.level()))
       return Optional.of(member + " still has level " + report.get().level().level().text());
     return isReady.apply(report.get()).map(reason -> member + reason);

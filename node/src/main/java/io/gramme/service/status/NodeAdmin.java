@@ -1,5 +1,6 @@
 package io.gramme.service.status;
 
+import io.gramme.cluster.liveness.FormatVersions;
 import io.gramme.cluster.liveness.Lateness;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.Peers;
@@ -296,7 +297,7 @@ public final class NodeAdmin implements Admin {
         new RingReport(view).recipient(id));
   }
 
-  /** The version of a peer's program; empty if it is unknown, or earlier than this field. */
+  /** The version of a peer's program; empty if it is unknown. */
   private String versionOf(NodeId peer) {
     return Optional.ofNullable(view.probeAnswers().get(peer)).map(ProbeAnswer::version).orElse("");
   }
@@ -305,7 +306,7 @@ public final class NodeAdmin implements Admin {
   private String remark(NodeId id, boolean isMember) {
     Optional<String> refusal =
         Optional.ofNullable(view.probeAnswers().get(id))
-            .flatMap(answer -> answer.refusal(view.state().identity(), view.formats()));
+            .flatMap(answer -> answer.refusal(view.state().identity()));
     if (refusal.isPresent()) return refusal.get();
     MembershipStatus own = view.membershipStatus();
     if (own.mayServe() && !own.message().isEmpty() && !id.equals(descriptor.id()))
@@ -360,7 +361,7 @@ public final class NodeAdmin implements Admin {
         Optional.of(state.identity().founders()).filter(it -> !it.isEmpty()),
         state.id(),
         Optional.of(newRingReplicas).filter(it -> state.isBlank()),
-        view.formats().document(),
+        FormatVersions.OURS.document(),
         BuildVersion.OURS.number(),
         BuildVersion.OURS.commit(),
         view.membershipStatus().kind().name().toLowerCase(Locale.ROOT),

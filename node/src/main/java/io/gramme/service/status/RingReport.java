@@ -1,9 +1,7 @@
 package io.gramme.service.status;
 
 import io.gramme.cluster.liveness.NodeAddress;
-import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.cluster.ringstate.RingState;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
@@ -91,9 +89,7 @@ public record RingReport(NodeView view) {
 
   /** What a request to the address of a node names; empty if the address is unknown. */
   Optional<String> recipient(NodeId node) {
-    ProbeAnswer last = view.probeAnswers().get(node);
-    boolean isReleased = last != null && !last.formats().supports(Feature.RING_IDENTITY);
-    String ring = isReleased ? "" : view.state().id().orElse("");
+    String ring = view.state().id().orElse("");
     return view.state()
         .addresses()
         .of(node)

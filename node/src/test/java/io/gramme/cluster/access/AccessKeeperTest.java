@@ -16,21 +16,15 @@ import io.gramme.cluster.catalog.CatalogKeeper.Done;
 import io.gramme.cluster.catalog.CatalogKeeper.PeersChanged;
 import io.gramme.cluster.catalog.CatalogKeeper.RingKnown;
 import io.gramme.cluster.catalog.CatalogKeeper.Unconfirmed;
-import io.gramme.cluster.liveness.FormatVersions;
 import io.gramme.cluster.liveness.Peers;
-import io.gramme.cluster.ringstate.MemberSupport;
 import io.gramme.core.causality.HybridClock;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.platform.wire.ShippedConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -58,7 +52,6 @@ class AccessKeeperTest {
 
   private static final NodeId ANN = new NodeId("ann");
   private static final NodeId BOB = new NodeId("bob");
-  private static final FormatVersions RELEASED = new FormatVersions(1, 1);
   private static final Secret SECRET = Secret.of("secret");
   private static final AccessChange ADD_SHOP =
       new AccessChange.AddUser(
@@ -70,8 +63,6 @@ class AccessKeeperTest {
   private final ManualTime time = ManualTime.get(kit.system());
   private final BlockingQueue<AccessCatalog> published = new LinkedBlockingQueue<>();
   private final BlockingQueue<CatalogKeeper.Command> received = new LinkedBlockingQueue<>();
-  private final Map<NodeId, FormatVersions> formats = new ConcurrentHashMap<>();
-  private final Set<NodeId> others = ConcurrentHashMap.newKeySet();
   private final AtomicLong writerIds = new AtomicLong();
   private final TestProbe<CatalogKeeper.Outcome> operator = kit.createTestProbe();
   private final TestProbe<Entries> asker = kit.createTestProbe();
@@ -90,7 +81,7 @@ class AccessKeeperTest {
 
   @Test
   void changeCompletesWhenReachablePeerHasStoredIt() {
-    ActorRef<CatalogKeeper.Command> keeper = startWithBob(FormatVersions.OURS);
+    ActorRef<CatalogKeeper.Command> keeper = startWithBob();
     change(keeper, ADD_SHOP);
     Entries sent = (Entries) next(received);
     assertThat(sent.from()).isEqualTo(ANN);
@@ -101,7 +92,7 @@ class AccessKeeperTest {
 
   @Test
   void changeFailsAndNamesPeerThatDoesNotConfirmIt() {
-    ActorRef<CatalogKeeper.Command> keeper = startWithBob(FormatVersions.OURS);
+    ActorRef<CatalogKeeper.Command> keeper = startWithBob();
     change(keeper, ADD_SHOP);
     next(received);
     time.timePasses(Duration.ofSeconds(2));
@@ -112,7 +103,7 @@ class AccessKeeperTest {
   /** Otherwise an operator could not find out whether a removal has reached all nodes. */
   @Test
   void repeatedRemovalIsSentAgainWithoutNewEvent() {
-    ActorRef<CatalogKeeper.Command> keeper = startWithBob(FormatVersions.OURS);
+    ActorRef<CatalogKeeper.Command> keeper = startWithBob();
     change(keeper, ADD_SHOP);
     keeper.tell(new EntriesStored(BOB, ((Entries) next(received)).round()));
     operator.expectMessage(new Done());
@@ -132,7 +123,7 @@ class AccessKeeperTest {
   /** The client has received no confirmation, and sends the same secret again. */
   @Test
   void repeatedAdditionIsSentAgain() {
-    ActorRef<CatalogKeeper.Command> keeper = startWithBob(FormatVersions.OURS);
+    ActorRef<CatalogKeeper.Command> keeper = startWithBob();
     for (AccessChange change :
         List.of(ADD_SHOP, new AccessChange.AddSecret("shop", Secret.of("new")))) {
       change(keeper, change);
@@ -183,7 +174,7 @@ class AccessKeeperTest {
 
   @Test
   void changeCompletesWhenPeerBecomesUnreachable() {
-    ActorRef<CatalogKeeper.Command> keeper = startWithBob(FormatVersions.OURS);
+    ActorRef<CatalogKeeper.Command> keeper = startWithBob();
     change(keeper, ADD_SHOP);
     next(received);
     keeper.tell(new PeersChanged(bob(false)));
@@ -193,47 +184,10 @@ class AccessKeeperTest {
     operator.expectMessage(new Done());
   }
 
-  @Test
-  void rejectsChangesAndSendsNothingWhilePeerHasReleasedVersion() {
-    ActorRef<CatalogKeeper.Command> keeper = startWithBob(RELEASED);
-    change(keeper, ADD_SHOP);
-    assertThat(operator.expectMessageClass(Refused.class).reason()).contains("[bob]", "Upgrade");
-    time.timePasses(Duration.ofSeconds(5));
-    keeper.tell(new PeersChanged(bob(false)));
-    change(keeper, ADD_SHOP);
-    assertThat(operator.expectMessageClass(Refused.class).reason()).contains("[bob]");
-    assertThat(received).isEmpty();
-    assertThat(published).isEmpty();
-  }
-
-  @Test
-  void comparesWithPeerAsSoonAsItsVersionIsKnown() {
-    startBob();
-    ActorRef<CatalogKeeper.Command> keeper = startAlone();
-    keeper.tell(new PeersChanged(bob(true)));
-    change(keeper, ADD_SHOP);
-    operator.expectMessageClass(Refused.class);
-    assertThat(received).isEmpty();
-    formats.put(BOB, FormatVersions.OURS);
-    keeper.tell(new PeersChanged(bob(true)));
-    assertThat(next(received)).isInstanceOf(Compare.class);
-  }
-
-  /** An absent member must never prevent that an operator takes a right. */
-  @Test
-  void removesUserWhileVersionOfMemberIsUnknown() {
-    ActorRef<CatalogKeeper.Command> keeper = startAlone();
-    change(keeper, ADD_SHOP);
-    operator.expectMessage(new Done());
-    others.add(BOB);
-    change(keeper, new AccessChange.RemoveUser("shop"));
-    operator.expectMessage(new Done());
-  }
-
   /** A node that was cut off must not accept removed users for long. */
   @Test
   void comparesAtOnceWithPeerThatReturns() {
-    ActorRef<CatalogKeeper.Command> keeper = startWithBob(FormatVersions.OURS);
+    ActorRef<CatalogKeeper.Command> keeper = startWithBob();
     keeper.tell(new PeersChanged(bob(false)));
     keeper.tell(new PeersChanged(bob(true)));
     assertThat(next(received)).isInstanceOf(Compare.class);
@@ -262,16 +216,6 @@ class AccessKeeperTest {
     assertThat(operator.expectMessageClass(Refused.class).reason()).contains("has not received");
     assertThat(published).isEmpty();
     keeper.tell(new Compare(AccessEntries.EMPTY.digest(), asker.getRef()));
-    assertThat(next(published)).isEqualTo(AccessCatalog.EMPTY);
-  }
-
-  /** No released node confirms users, and a new node must not wait for it. */
-  @Test
-  void appliesEntriesOfNewNodeWhenAllPeersHaveReleasedVersion() {
-    ActorRef<CatalogKeeper.Command> keeper = start(false);
-    formats.put(BOB, RELEASED);
-    keeper.tell(new RingKnown(Set.of(BOB)));
-    keeper.tell(new PeersChanged(bob(true)));
     assertThat(next(published)).isEqualTo(AccessCatalog.EMPTY);
   }
 
@@ -308,18 +252,18 @@ class AccessKeeperTest {
     return keeper;
   }
 
-  /** A keeper that has compared its entries with its peer, if the peer can do that. */
-  private ActorRef<CatalogKeeper.Command> startWithBob(FormatVersions versions) {
-    formats.put(BOB, versions);
+  /** A keeper that has compared its entries with its peer. */
+  private ActorRef<CatalogKeeper.Command> startWithBob() {
+
     startBob();
     ActorRef<CatalogKeeper.Command> keeper = startAlone();
     keeper.tell(new PeersChanged(bob(true)));
-    if (versions.supports(Feature.USERS)) assertThat(next(received)).isInstanceOf(Compare.class);
+    assertThat(next(received)).isInstanceOf(Compare.class);
     return keeper;
   }
 
   private void startBob() {
-    others.add(BOB);
+
     kit.spawn(
         Behaviors.<CatalogKeeper.Command>receiveMessage(
             message -> {
@@ -331,12 +275,7 @@ class AccessKeeperTest {
 
   /** The address of the peer is that of this actor system, which has no network. */
   private Peers bob(boolean isReachable) {
-    boolean hasAnswered = formats.containsKey(BOB);
-    Set<Feature> features =
-        hasAnswered && formats.get(BOB).supports(Feature.USERS) ? Set.of(Feature.USERS) : Set.of();
-    return new Peers(
-        Map.of(
-            BOB, new Peers.Peer(BOB, "pekko://access", isReachable, false, hasAnswered, features)));
+    return new Peers(Map.of(BOB, new Peers.Peer(BOB, "pekko://access", isReachable)));
   }
 
   private ActorRef<CatalogKeeper.Command> start(boolean isJournalWhole) {
@@ -346,7 +285,6 @@ class AccessKeeperTest {
                 ANN,
                 new HybridClock(() -> 1_000, 1_000),
                 writerIds::incrementAndGet,
-                this::lacking,
                 () -> false,
                 isJournalWhole,
                 new AccessKeeper.Listener() {
@@ -358,12 +296,6 @@ class AccessKeeperTest {
                     published.add(now);
                   }
                 })));
-  }
-
-  private Set<NodeId> lacking(boolean isInUse) {
-    SortedMap<NodeId, MemberSupport.Entry> known = new TreeMap<>();
-    formats.forEach((node, its) -> known.put(node, new MemberSupport.Entry(1, its.features())));
-    return new MemberSupport(known).lacking(Feature.USERS, others, isInUse);
   }
 
   private Entries nextEntries() {

@@ -62,11 +62,11 @@ class StoredIndexesTest {
     BucketCatalog released =
         asOneValue(asOneValue(BucketCatalog.EMPTY, TYPE, "type_bin"), BUCKET, "own_bin");
     assertThat(names(released)).containsExactly("own_bin");
-    assertThat(declare(released, BUCKET, "own_bin").hasSingleIndexes()).isFalse();
+    assertThat(declare(released, BUCKET, "own_bin").entries().get(BUCKET).values())
+        .containsOnlyKeys(BucketProperties.INDEXES);
 
     BucketCatalog changed = declare(released, TYPE, "type_bin", "later_bin");
     assertThat(names(changed)).containsExactly("later_bin", "own_bin");
-    assertThat(changed.hasSingleIndexes()).isTrue();
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.gramme.cluster.liveness.Bootstrap.ProbeResults;
 import io.gramme.cluster.liveness.Bootstrap.RestartActorSystem;
 import io.gramme.cluster.liveness.Bootstrap.Self;
 import io.gramme.core.machine.Step;
+import io.gramme.core.model.BuildVersion;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.RingIdentity;
@@ -298,9 +299,9 @@ class BootstrapTest {
         0,
         RingIdentity.NONE,
         FormatVersions.OURS,
-        "",
+        BuildVersion.OURS.number(),
         Set.of(from),
-        ReapMark.UNKNOWN,
+        ReapMark.NEW,
         false,
         0);
   }

@@ -6,6 +6,7 @@ import static io.gramme.cluster.ringstate.Nodes.CAT;
 import static io.gramme.cluster.ringstate.Nodes.DAN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.core.model.BuildVersion;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.RingIdentity;
@@ -233,10 +234,9 @@ class DiskCheckTest {
   }
 
   @Test
-  void ignoresNonMembersAndNodesWithoutMark() {
+  void ignoresNonMembers() {
     MemoryDisk disk = new MemoryDisk(new ReapMark(4, 4));
-    ProbeAnswer released = answer(BOB, ReapMark.UNKNOWN, false);
-    assertThat(check(disk).mayUsePeers(List.of(released, current(DAN)), RING)).isTrue();
+    assertThat(check(disk).mayUsePeers(List.of(current(DAN)), RING)).isTrue();
     assertThat(disk.mark()).isEqualTo(new ReapMark(4, 4));
   }
 
@@ -245,7 +245,6 @@ class DiskCheckTest {
     DiskCheck check = check(new MemoryDisk(new ReapMark(7, 7)));
     assertThat(check.isOutdated(answer(BOB, new ReapMark(4, 4), false), RING)).isTrue();
     assertThat(check.isOutdated(answer(BOB, ReapMark.NEW, false), RING)).isFalse();
-    assertThat(check.isOutdated(answer(BOB, ReapMark.UNKNOWN, false), RING)).isFalse();
     assertThat(check.isOutdated(answer(DAN, new ReapMark(4, 4), false), RING)).isFalse();
   }
 
@@ -369,7 +368,7 @@ class DiskCheckTest {
         ring.epoch(),
         RingIdentity.NONE,
         FormatVersions.OURS,
-        "",
+        BuildVersion.OURS.number(),
         Set.of(),
         mark,
         isEmptied,

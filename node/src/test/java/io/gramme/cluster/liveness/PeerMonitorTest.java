@@ -120,7 +120,6 @@ class PeerMonitorTest {
         address -> false,
         new MemoryDisk(ReapMark.NEW),
         () -> 0,
-        () -> FormatVersions.OURS,
         ages,
         clock,
         () -> false,

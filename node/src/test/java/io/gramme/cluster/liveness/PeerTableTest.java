@@ -5,10 +5,9 @@ import static io.gramme.cluster.ringstate.Nodes.BOB;
 import static io.gramme.cluster.ringstate.Nodes.CAT;
 import static io.gramme.cluster.ringstate.Nodes.DAN;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import io.gramme.cluster.ringstate.Nodes;
-import io.gramme.core.model.Feature;
+import io.gramme.core.model.BuildVersion;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.RingId;
@@ -20,6 +19,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PeerTableTest {
 
@@ -39,10 +41,7 @@ class PeerTableTest {
   @Test
   void ignoresAnswersOfUnknownNodes() {
     assertThat(TABLE.answered(at(answer(ANN, 1)), 5)).isEqualTo(TABLE);
-    assertThat(
-            TABLE.reported(
-                new NodeStart(ANN, 7), "pekko://gramme@a:1", Set.of(Feature.WRITE_IDENTITIES)))
-        .isEqualTo(TABLE);
+    assertThat(TABLE.reported(new NodeStart(ANN, 7), "pekko://gramme@a:1")).isEqualTo(TABLE);
     assertThat(peers(TABLE.answered(at(answer(BOB, 1)), 5))).containsExactly(BOB);
   }
 
@@ -55,7 +54,7 @@ class PeerTableTest {
 
     assertThat(table.withoutWell(all, "own", entry -> ClusterReport.SILENT)).isEqualTo(all);
     assertThat(table.withoutWell(all, "other", answers)).isEqualTo(all);
-    PeerTable restarted = table.reported(new NodeStart(BOB, 2), "pekko://gramme@bob:2", Set.of());
+    PeerTable restarted = table.reported(new NodeStart(BOB, 2), "pekko://gramme@bob:2");
     assertThat(restarted.withoutWell(all, "own", answers)).isEqualTo(all);
   }
 
@@ -70,57 +69,6 @@ class PeerTableTest {
         .isPresent();
   }
 
-  @Test
-  void allowsBatchesAndQueriesOnlyForStartThatReportedThem() {
-    PeerTable released = TABLE.answered(at(answer(BOB, 1)), 5);
-    PeerTable current = TABLE.answered(at(new ProbeAnswer(BOB, 1, address(BOB), "", 0)), 5);
-    PeerTable restarted =
-        current.reported(
-            new NodeStart(BOB, 2), "pekko://gramme@bob:2", Set.of(Feature.WRITE_IDENTITIES));
-    assertThat(List.of(released, current, restarted))
-        .map(table -> table.peers(PRESENT, 5).peer(BOB).orElseThrow().supports(Feature.BATCHES))
-        .containsExactly(false, true, false);
-    assertThat(List.of(released, current, restarted))
-        .map(table -> table.peers(PRESENT, 5).peer(BOB).orElseThrow().supports(Feature.INDEXES))
-        .containsExactly(false, true, false);
-  }
-
-  @Test
-  void omitsIdentitiesExactlyWhileLatestStartOfPeerHasEarlierVersion() {
-    PeerTable released = TABLE.answered(at(answer(BOB, 1)), 5);
-    PeerTable current = TABLE.answered(at(new ProbeAnswer(BOB, 1, address(BOB), "", 0)), 5);
-    PeerTable upgraded =
-        released.reported(new NodeStart(BOB, 20), address(BOB), Set.of(Feature.WRITE_IDENTITIES));
-    PeerTable goneBack = current.reported(new NodeStart(BOB, 20), address(BOB), Set.of());
-    assertThat(List.of(released, current, upgraded, goneBack))
-        .map(
-            table ->
-                table.peers(PRESENT, 5).peer(BOB).orElseThrow().supports(Feature.WRITE_IDENTITIES))
-        .containsExactly(false, true, true, false);
-  }
-
-  @Test
-  void keepsReapMarksOfRestartedPeerUntilItAnswers() {
-    PeerTable marked = TABLE.answered(at(answer(BOB, 1, RingId.NONE, ReapMark.FIRST)), 5);
-    PeerTable restarted =
-        marked.reported(
-            new NodeStart(BOB, 2), "pekko://gramme@bob:2", Set.of(Feature.WRITE_IDENTITIES));
-    PeerTable goneBack = restarted.answered(at(new ProbeAnswer(BOB, 2, address(BOB), "", 0)), 6);
-    PeerTable unknown =
-        TABLE.reported(new NodeStart(BOB, 1), address(BOB), Set.of(Feature.WRITE_IDENTITIES));
-    assertThat(List.of(marked, restarted, goneBack, unknown))
-        .map(table -> table.peers(PRESENT, 6).peer(BOB).orElseThrow())
-        .extracting(Peers.Peer::hasAnswered, peer -> peer.supports(Feature.REAP_MARKS))
-        .containsExactly(
-            tuple(true, true), tuple(false, true), tuple(true, false), tuple(false, false));
-  }
-
-  /** Journals store the names, so a further one would change the bytes of every node. */
-  @Test
-  void doesNotNameReapMarksToPeers() {
-    assertThat(FormatVersions.OURS.document()).doesNotContainKey(Feature.REAP_MARKS.text());
-  }
-
   /** Operators must see a peer with another version, but no message must reach it. */
   @Test
   void storesAnswerButNoAddressForOtherWireFormat() {
@@ -131,21 +79,46 @@ class PeerTableTest {
     assertThat(after.lastAnswers()).containsEntry(BOB, unsupported);
     assertThat(before.newRefusals(after)).singleElement().asString().contains("wire format 9");
     assertThat(after.newRefusals(after.answered(at(unsupported), 7))).isEmpty();
-    assertThat(
-            peers(
-                after.reported(
-                    new NodeStart(BOB, 8), "pekko://gramme@b:1", Set.of(Feature.WRITE_IDENTITIES))))
-        .isEmpty();
+    assertThat(peers(after.reported(new NodeStart(BOB, 8), "pekko://gramme@b:1"))).isEmpty();
     assertThat(after.ofParticipants(List.of(at(unsupported)))).isEmpty();
   }
 
-  @Test
-  void removesAddressOfEarlierVersionWhenRingHasDataTypes() {
+  @ParameterizedTest
+  @ValueSource(strings = {"", "0.2.0", "0.5.0"})
+  void rejectsVersionBeforeLastReleaseAndNamesRemedy(String version) {
     PeerTable before = TABLE.answered(at(answer(BOB, 1)), 5);
-    assertThat(peers(before)).containsExactly(BOB);
-    PeerTable after = before.withFormats(FormatVersions.ours(Feature.DATA_TYPES.format()));
+    PeerTable after = before.answered(at(answer(BOB, 1, RingId.NONE, version)), 6);
+
     assertThat(peers(after)).isEmpty();
-    assertThat(before.newRefusals(after)).singleElement().asString().contains("upgrade it");
+    assertThat(before.newRefusals(after))
+        .singleElement()
+        .asString()
+        .contains(
+            "node bob has version " + version, "0.6.0 or later: stop all nodes, upgrade them");
+    assertThat(peers(after.answered(at(answer(BOB, 1)), 7))).containsExactly(BOB);
+  }
+
+  /** A ring of 0.6.0 that has used no later feature has the first format. */
+  @ParameterizedTest
+  @CsvSource({"0.6.0, 1", "0.6.0, 5", "0.10.0, 5", "1.0.0, 5"})
+  void acceptsLastReleaseAndLaterVersions(String version, int wire) {
+    assertThat(peers(TABLE.answered(at(answer(BOB, wire, RingId.NONE, version)), 5)))
+        .containsExactly(BOB);
+  }
+
+  @Test
+  void announcesAllNamesThatLastReleaseChecks() {
+    String names =
+        "access batches identities indexes shared_scans field_indexes datatypes counters consistent"
+            + " put_once changes single_indexes expiring_states descending quorum_lists patch redis"
+            + " sorted_sets ring_identity arbiter any_coordinator ranges";
+
+    assertThat(FormatVersions.OURS.document())
+        .containsKeys(names.split(" "))
+        .containsEntry("wire", 5)
+        .containsEntry("disk", 5);
+    assertThat(new NodeStart(BOB, 1).ownRoles())
+        .contains("identities", "ring_identity", "any_coordinator");
   }
 
   /** The address of a former member may belong to another ring, whose nodes have the same ids. */
@@ -232,8 +205,7 @@ class PeerTableTest {
         PeerTable.NONE.withEndpoints(
             new PeerEndpoints(RingIdentity.NONE, 1, 21, many, Map.of(), true));
     assertThat(ring.nodesToProbe(0, false, PRESENT, 0)).hasSize(20);
-    for (NodeId id : many.keySet())
-      ring = ring.reported(new NodeStart(id, 1), address(id), Set.of(Feature.WRITE_IDENTITIES));
+    for (NodeId id : many.keySet()) ring = ring.reported(new NodeStart(id, 1), address(id));
     Set<NodeId> probed = new HashSet<>();
     for (int turn = 0; turn < 5; turn++) {
       assertThat(ring.nodesToProbe(turn, true, PRESENT, 0)).hasSize(8);
@@ -245,15 +217,13 @@ class PeerTableTest {
   /** Other members monitor the peer, but only this node cannot reach it. */
   @Test
   void presentPeerIsUnreachableAfterTwoMissedProbes() {
-    PeerTable table =
-        TABLE.reported(new NodeStart(BOB, 1), address(BOB), Set.of(Feature.WRITE_IDENTITIES));
+    PeerTable table = TABLE.reported(new NodeStart(BOB, 1), address(BOB));
     assertThat(table.peers(PRESENT, 9).reachable()).containsExactly(BOB);
     PeerTable once = table.missed(ROUND, Set.of(BOB, CAT));
     assertThat(once.peers(PRESENT, 9).reachable()).containsExactly(BOB);
     PeerTable twice = once.missed(ROUND, Set.of(BOB));
     assertThat(twice.peers(PRESENT, 9).reachable()).isEmpty();
-    PeerTable reportedAgain =
-        twice.reported(new NodeStart(BOB, 1), address(BOB), Set.of(Feature.WRITE_IDENTITIES));
+    PeerTable reportedAgain = twice.reported(new NodeStart(BOB, 1), address(BOB));
     assertThat(reportedAgain.peers(PRESENT, 9).reachable()).isEmpty();
     assertThat(twice.answered(at(answer(BOB, 1)), 9).peers(PRESENT, 9).reachable())
         .containsExactly(BOB);
@@ -261,8 +231,7 @@ class PeerTableTest {
 
   @Test
   void isolatedNodeDoesNotCountMissedProbes() {
-    PeerTable table =
-        TABLE.reported(new NodeStart(BOB, 1), address(BOB), Set.of(Feature.WRITE_IDENTITIES));
+    PeerTable table = TABLE.reported(new NodeStart(BOB, 1), address(BOB));
     for (int round = 0; round < 5; round++) table = table.missed(ROUND, ROUND);
     assertThat(table.peers(PRESENT, 9).reachable()).containsExactly(BOB);
   }
@@ -296,8 +265,7 @@ class PeerTableTest {
     PeerTable ring =
         PeerTable.NONE.withEndpoints(
             new PeerEndpoints(RingIdentity.NONE, 1, 101, many, Map.of(), true));
-    for (NodeId id : many.keySet())
-      ring = ring.reported(new NodeStart(id, 1), address(id), Set.of(Feature.WRITE_IDENTITIES));
+    for (NodeId id : many.keySet()) ring = ring.reported(new NodeStart(id, 1), address(id));
     NodeId suspected = new NodeId("n50");
     Function<PeerAddresses.Entry, ClusterReport> reports =
         entry ->
@@ -331,9 +299,9 @@ class PeerTableTest {
         3,
         RingIdentity.of(root),
         FormatVersions.OURS,
-        "",
+        BuildVersion.OURS.number(),
         Set.of(),
-        ReapMark.UNKNOWN,
+        ReapMark.NEW,
         false,
         0);
   }
@@ -354,10 +322,10 @@ class PeerTableTest {
   }
 
   private static ProbeAnswer answer(NodeId id, int wire, RingId root) {
-    return answer(id, wire, root, ReapMark.UNKNOWN);
+    return answer(id, wire, root, "0.6.0");
   }
 
-  private static ProbeAnswer answer(NodeId id, int wire, RingId root, ReapMark mark) {
+  private static ProbeAnswer answer(NodeId id, int wire, RingId root, String version) {
     return new ProbeAnswer(
         id,
         1,
@@ -368,10 +336,10 @@ class PeerTableTest {
         "disk",
         3,
         RingIdentity.of(root),
-        new FormatVersions(wire, 1),
-        "",
+        new FormatVersions(wire, Set.of()),
+        version,
         Set.of(),
-        mark,
+        ReapMark.NEW,
         false,
         0);
   }

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.gramme.core.model.Feature;
 import io.gramme.platform.wire.ShippedConfig;
 import io.gramme.storage.PortFile;
 import java.time.Duration;
@@ -77,9 +76,7 @@ class PekkoClusterTest {
       reports.add(
           new PekkoCluster(kit.system())
               .reports()
-              .apply(
-                  PeerAddresses.Entry.reported(
-                      address, RingPaths.DIRECT, startCount, Set.of(Feature.WRITE_IDENTITIES))));
+              .apply(PeerAddresses.Entry.reported(address, RingPaths.DIRECT, startCount)));
     return reports;
   }
 

@@ -119,7 +119,6 @@ class QuarantineTest {
         address -> false,
         new MemoryDisk(ReapMark.NEW),
         () -> 0,
-        () -> FormatVersions.OURS,
         Duration.ofMillis(50),
         new RunningClock(System::nanoTime),
         () -> false,

@@ -6,6 +6,7 @@ import static io.gramme.cluster.ringstate.Nodes.founded;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.gramme.core.model.BuildVersion;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.RingIdentity;
 import java.time.Duration;
@@ -58,8 +59,7 @@ class RingPathsTest {
     refs.forGossip(BOB, afterAnswer(OURS)).tell("gossip");
     refs.on(BOB, afterAnswer(RingIdentity.NONE)).tell("hint for an empty member");
     NodeStart start = new NodeStart(BOB, 2);
-    PeerTable reported =
-        table().reported(start, address(), NodeStart.featuresOf(Set.copyOf(start.ownRoles())));
+    PeerTable reported = table().reported(start, address());
     refs.all(peers(reported)).get(BOB).tell("key for a member of the Pekko cluster");
 
     refs.at(address()).tell("last");
@@ -135,9 +135,9 @@ class RingPathsTest {
             1,
             ring,
             FormatVersions.OURS,
-            "",
+            BuildVersion.OURS.number(),
             Set.of(),
-            ReapMark.UNKNOWN,
+            ReapMark.NEW,
             false,
             0);
     return peers(table().answered(new Probed(BOB, "bob:1", answer), 0));

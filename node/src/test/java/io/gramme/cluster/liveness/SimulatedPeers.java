@@ -1,6 +1,5 @@
 package io.gramme.cluster.liveness;
 
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import java.util.Collection;
 import java.util.HashMap;
@@ -41,12 +40,9 @@ public final class SimulatedPeers {
     addresses.forEach(
         (id, address) -> {
           if (table.endpoints().of(id).isPresent())
-            known.putIfAbsent(
-                id,
-                PeerAddresses.Entry.reported(
-                    address, RingPaths.DIRECT, 1, Set.of(Feature.WRITE_IDENTITIES)));
+            known.putIfAbsent(id, PeerAddresses.Entry.reported(address, RingPaths.DIRECT, 1));
         });
-    table = new PeerTable(table.endpoints(), new PeerAddresses(known), answers, table.formats());
+    table = new PeerTable(table.endpoints(), new PeerAddresses(known), answers);
   }
 
   /** The nodes to probe in the next round. */

@@ -14,6 +14,7 @@ import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.cluster.ringstate.AddressBook.Accepted;
 import io.gramme.cluster.ringstate.AddressBook.Moved;
 import io.gramme.cluster.ringstate.AddressBook.Stale;
+import io.gramme.core.model.BuildVersion;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.RingIdentity;
 import java.util.Random;
@@ -94,9 +95,9 @@ class AddressBookTest {
         1,
         RingIdentity.NONE,
         FormatVersions.OURS,
-        "",
+        BuildVersion.OURS.number(),
         Set.of(),
-        ReapMark.UNKNOWN,
+        ReapMark.NEW,
         false,
         0);
   }

@@ -12,9 +12,7 @@ import io.gramme.cluster.ringstate.RingProtocol.ProposeVersion;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingVersion;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 import org.junit.jupiter.api.Test;
 
@@ -28,14 +26,6 @@ class ArbiterTest {
   void isTheLowestMemberThatAnswers() {
     assertThat(Arbiter.of(state, Set.of(ANN, BOB, CAT, DAN))).contains(bob);
     assertThat(Arbiter.of(state, Set.of(ANN, CAT, DAN))).contains(new Arbiter(CAT));
-  }
-
-  @Test
-  void isNoMemberOfAnEarlierVersion() {
-    var released =
-        new MemberSupport(new TreeMap<>(Map.of(BOB, new MemberSupport.Entry(1, Set.of()))));
-    RingState mixed = state.merge(RingDelta.about(state.root()).with(released));
-    assertThat(Arbiter.of(mixed, Set.of(BOB, CAT, DAN))).contains(new Arbiter(CAT));
   }
 
   @Test

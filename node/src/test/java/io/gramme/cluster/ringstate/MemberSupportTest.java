@@ -37,20 +37,20 @@ class MemberSupportTest {
 
   private static final RingRules RULES = new RingRules(descriptor(ANN, 1));
   private static final RingState FOUNDED = founded(ANN, BOB, CAT);
-  private static final FormatVersions EARLIER = new FormatVersions(1, 1);
+  private static final FormatVersions EARLIER = new FormatVersions(1, Set.of());
 
   @Test
   void keepsFeaturesOfMemberAfterRestartOfThisNode() {
     RingState state = probed(FOUNDED, answer(BOB, 1, FormatVersions.OURS));
     RingState restarted = RingState.BLANK.merge(EncodedRingDelta.of(state.history()).decoded());
-    assertThat(lacking(restarted, false)).containsExactly(CAT);
+    assertThat(lacking(restarted)).containsExactly(CAT);
   }
 
   @Test
   void gossipReachesNodeThatNeverProbedMember() {
     RingState state = probed(FOUNDED, answer(BOB, 1, FormatVersions.OURS));
     GossipMessage reply = GossipMessage.opening(FOUNDED).reply(state).orElseThrow();
-    assertThat(lacking(FOUNDED.merge(reply.delta()), false)).containsExactly(CAT);
+    assertThat(lacking(FOUNDED.merge(reply.delta()))).containsExactly(CAT);
   }
 
   @Test
@@ -58,8 +58,8 @@ class MemberSupportTest {
     ProbeAnswer upgraded = answer(BOB, 1, FormatVersions.OURS);
     RingState state = probed(probed(FOUNDED, upgraded), answer(BOB, 2, EARLIER));
     assertThat(RULES.newSupport(state, List.of(upgraded))).isEmpty();
-    assertThat(lacking(state.merge(probed(FOUNDED, upgraded).everything()), true))
-        .containsExactly(BOB);
+    assertThat(lacking(state.merge(probed(FOUNDED, upgraded).everything())))
+        .containsExactly(BOB, CAT);
   }
 
   /** An owner of an earlier version would never begin the transfer of such a partition. */
@@ -72,29 +72,15 @@ class MemberSupportTest {
   }
 
   @Test
-  void unknownMemberPreventsOnlyFirstUse() {
-    assertThat(lacking(FOUNDED, false)).containsExactly(BOB, CAT);
-    assertThat(lacking(FOUNDED, true)).isEmpty();
-  }
-
-  /** Otherwise an operator could not take a right while bob has the earlier version. */
-  @Test
-  void memberThatStaysOutPreventsOnlyFirstUse() {
-    NodeView view = TestViews.create();
-    view.publishState(probed(founded(ANN, BOB), answer(BOB, 1, EARLIER, RingId.NONE)));
-    view.publishRing(view.state().ring().orElseThrow());
-    view.publishSelf(answer(ANN, 1, FormatVersions.OURS));
-    assertThat(view.membersLacking(Feature.USERS, true)).containsExactly(BOB);
-    view.publishFormat(Feature.DATA_TYPES.format());
-    assertThat(view.membersLacking(Feature.USERS, true)).isEmpty();
-    assertThat(view.membersLacking(Feature.USERS, false)).containsExactly(BOB);
+  void unknownMemberLacksFeature() {
+    assertThat(lacking(FOUNDED)).containsExactly(BOB, CAT);
   }
 
   /** The receiver has missed the staged change, and no node has probed dan. */
   @Test
   void commitBringsFeaturesOfNewMember() {
     RingState received = FOUNDED.merge(replacementOfCat());
-    assertThat(received.support().lacking(Feature.PATCH, Set.of(DAN), false)).isEmpty();
+    assertThat(received.support().lacking(Feature.FURTHER_REPLICAS, Set.of(DAN))).isEmpty();
   }
 
   @Test
@@ -103,7 +89,7 @@ class MemberSupportTest {
     view.publishSelf(answer(ANN, 1, FormatVersions.OURS));
     view.publishRing(FOUNDED.ring().orElseThrow());
     view.publishState(FOUNDED.merge(replacementOfCat()));
-    assertThat(view.membersLacking(Feature.PATCH, false)).containsExactly(BOB);
+    assertThat(view.membersLacking(Feature.FURTHER_REPLICAS)).containsExactly(BOB);
   }
 
   @Test
@@ -157,8 +143,8 @@ class MemberSupportTest {
     return ((RingRules.Accept) decision).delta();
   }
 
-  private static Set<NodeId> lacking(RingState state, boolean isInUse) {
-    return state.support().lacking(Feature.DATA_TYPES, Set.of(BOB, CAT), isInUse);
+  private static Set<NodeId> lacking(RingState state) {
+    return state.support().lacking(Feature.FURTHER_REPLICAS, Set.of(BOB, CAT));
   }
 
   private static RingState probed(RingState state, ProbeAnswer answer) {
@@ -184,7 +170,7 @@ class MemberSupportTest {
         formats,
         "",
         Set.of(),
-        ReapMark.UNKNOWN,
+        ReapMark.NEW,
         false,
         0);
   }

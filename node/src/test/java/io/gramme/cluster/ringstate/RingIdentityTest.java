@@ -46,13 +46,13 @@ class RingIdentityTest {
 
   @Test
   void proposesOnlyWhenAllMembersAreUpgradedAndNoneHasIdentity() {
-    ProbeAnswer bob = answer(BOB, RELEASED, FormatVersions.OURS);
-    ProbeAnswer cat = answer(CAT, RELEASED, FormatVersions.OURS);
+    ProbeAnswer bob = answer(BOB, RELEASED, "0.6.0");
+    ProbeAnswer cat = answer(CAT, RELEASED, "0.6.0");
     assertThat(RELEASED.id()).isEmpty();
     assertThat(proposal(RELEASED, bob)).isEmpty();
-    assertThat(proposal(RELEASED, bob, answer(DAN, RELEASED, FormatVersions.OURS))).isEmpty();
-    assertThat(proposal(RELEASED, bob, answer(CAT, RELEASED, new FormatVersions(1, 1)))).isEmpty();
-    assertThat(proposal(RELEASED, bob, answer(CAT, gained("x"), FormatVersions.OURS))).isEmpty();
+    assertThat(proposal(RELEASED, bob, answer(DAN, RELEASED, "0.6.0"))).isEmpty();
+    assertThat(proposal(RELEASED, bob, answer(CAT, RELEASED, "0.4.0"))).isEmpty();
+    assertThat(proposal(RELEASED, bob, answer(CAT, gained("x"), "0.6.0"))).isEmpty();
 
     RingState gained = RELEASED.merge(proposal(RELEASED, bob, cat).orElseThrow());
     assertThat(gained.id())
@@ -83,13 +83,11 @@ class RingIdentityTest {
   @Test
   void restoredRingExcludesFurtherRestoresOnceAllMembersHaveMet() {
     RingState open = restored(RELEASED, 2);
-    ProbeAnswer bob = answer(BOB, open, FormatVersions.OURS);
+    ProbeAnswer bob = answer(BOB, open, "0.6.0");
     assertThat(proposal(open, bob)).isEmpty();
-    assertThat(proposal(open, bob, answer(CAT, restored(RELEASED, 3), FormatVersions.OURS)))
-        .isEmpty();
+    assertThat(proposal(open, bob, answer(CAT, restored(RELEASED, 3), "0.6.0"))).isEmpty();
 
-    RingState closed =
-        open.merge(proposal(open, bob, answer(CAT, open, FormatVersions.OURS)).orElseThrow());
+    RingState closed = open.merge(proposal(open, bob, answer(CAT, open, "0.6.0")).orElseThrow());
 
     assertThat(closed.id()).isEqualTo(open.id());
     assertThat(open.merge(closed.everything()).identity()).isEqualTo(closed.identity());
@@ -173,7 +171,7 @@ class RingIdentityTest {
         .after(List.of(answers));
   }
 
-  private static ProbeAnswer answer(NodeId id, RingState state, FormatVersions formats) {
+  private static ProbeAnswer answer(NodeId id, RingState state, String version) {
     return new ProbeAnswer(
         id,
         1,
@@ -184,10 +182,10 @@ class RingIdentityTest {
         "disk-of-" + id,
         1,
         state.identity(),
-        formats,
-        "",
+        FormatVersions.OURS,
+        version,
         Set.of(),
-        ReapMark.UNKNOWN,
+        ReapMark.NEW,
         false,
         0);
   }

@@ -32,6 +32,7 @@ import io.gramme.cluster.ringstate.RingProtocol.RingAdopted;
 import io.gramme.cluster.ringstate.RingProtocol.SnapshotRead;
 import io.gramme.cluster.ringstate.RingProtocol.Stage;
 import io.gramme.cluster.ringstate.RingProtocol.StageNewcomer;
+import io.gramme.core.model.BuildVersion;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
@@ -380,9 +381,9 @@ class RingKeeperTest {
         1,
         RingIdentity.NONE,
         FormatVersions.OURS,
-        "",
+        BuildVersion.OURS.number(),
         Set.of(),
-        ReapMark.UNKNOWN,
+        ReapMark.NEW,
         false,
         0);
   }

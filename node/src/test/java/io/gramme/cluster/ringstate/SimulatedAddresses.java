@@ -4,6 +4,7 @@ import io.gramme.cluster.liveness.FormatVersions;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.liveness.ProbeAnswer;
+import io.gramme.core.model.BuildVersion;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.RingIdentity;
@@ -83,9 +84,9 @@ public final class SimulatedAddresses {
         1,
         RingIdentity.NONE,
         FormatVersions.OURS,
-        "",
+        BuildVersion.OURS.number(),
         Set.of(),
-        ReapMark.UNKNOWN,
+        ReapMark.NEW,
         false,
         0);
   }

@@ -5,7 +5,6 @@ import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Expiry;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.NodeId;
@@ -63,7 +62,7 @@ final class ConsensusMessages {
   }
 
   private static KeyOperation change(Patch patch, Condition condition) {
-    return new KeyOperation.Change(Feature.PATCH, PatchKind.encode(patch, true), condition, false);
+    return new KeyOperation.Change(PatchKind.NAME, PatchKind.encode(patch, true), condition, false);
   }
 
   private static Decision changed(Optional<Value> value) {

@@ -309,7 +309,7 @@ class WireProtocolTest {
                     true),
                 new KeyRead(
                     3, ANN, TWO, new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS), true),
-                new DigestRead(3, ANN, -7),
+                new DigestRead(3, ANN, -7, 0),
                 new Stored(4, ANN),
                 new GetRoots(1, 5, 2, REPLIES),
                 new GetBranches(1, 5, 3, List.of(TreeNode.ROOT, new TreeNode(1, 31)), 2, REPLIES),
@@ -407,11 +407,11 @@ class WireProtocolTest {
             List.of(
                 new TermsFound(1, ANN, new IndexPage(List.of(TAGGED), TAGGED, true)),
                 new Refused(2, ANN, Reason.UNVERIFIED))),
-        new ReplyBatch(List.of(new DigestRead(4, ANN, -2), new Stored(4, ANN))),
+        new ReplyBatch(List.of(new DigestRead(4, ANN, -2, 0), new Stored(4, ANN))),
         new ReplyBatch(
             List.of(
                 new KeyRead(3, ANN, TWO, ReplicationPolicy.NONE, true),
-                new DigestRead(3, ANN, -7),
+                new DigestRead(3, ANN, -7, 0),
                 new Stored(4, ANN))));
   }
 
@@ -455,7 +455,7 @@ class WireProtocolTest {
         plan.fallbacks(),
         plan.seen(),
         plan.payload(),
-        WriteIdentity.NONE,
+        plan.identity(),
         plan.needs(),
         plan.policy(),
         plan.durability(),
@@ -464,16 +464,17 @@ class WireProtocolTest {
 
   private static WritePlan plan(io.gramme.core.model.Payload payload) {
     return new WritePlan(
-        CART,
-        63,
-        List.of(ANN, new NodeId("bob"), new NodeId("cat")),
-        List.of(new NodeId("dan")),
-        TWO.seen(),
-        payload,
-        Stream.of(Requirement.values()).map(each -> new Need(each, each.ordinal())).toList(),
-        new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS),
-        Durability.OS,
-        1);
+            CART,
+            63,
+            List.of(ANN, new NodeId("bob"), new NodeId("cat")),
+            List.of(new NodeId("dan")),
+            TWO.seen(),
+            payload,
+            Stream.of(Requirement.values()).map(each -> new Need(each, each.ordinal())).toList(),
+            new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS),
+            Durability.OS,
+            1)
+        .with(WriteIdentity.first(new HybridTime(7), -1));
   }
 
   @ParameterizedTest
@@ -594,8 +595,8 @@ class WireProtocolTest {
 
   @Test
   void rejectsTwoFormatsWithOneLetter() {
-    var stored = Format.readOnly("s", Stored.class, in -> new Stored(1, ANN));
-    var fenced = Format.readOnly("s", Fenced.class, in -> new Fenced(1, ANN));
+    var stored = Format.format("s", Stored.class, (it, out) -> {}, in -> new Stored(1, ANN));
+    var fenced = Format.format("s", Fenced.class, (it, out) -> {}, in -> new Fenced(1, ANN));
     assertThatThrownBy(() -> new FormatTable<String, WireMessage>("reply", List.of(stored, fenced)))
         .hasMessage("reply 's' has two formats");
   }
@@ -687,7 +688,8 @@ class WireProtocolTest {
             "l",
             "000000000000000103616e6e010764656661756c740162016b0000000000000009"),
         Arguments.of(new Stored(4, ANN), "s", "000000000000000403616e6e"),
-        Arguments.of(new DigestRead(4, ANN, -2), "d", "000000000000000403616e6efffffffffffffffe"),
+        Arguments.of(
+            new DigestRead(4, ANN, -2, 0), "d", "000000000000000403616e6efffffffffffffffe"),
         Arguments.of(
             new Get(1, 63, 5, CART, 16 << 10, 2, KIT.system().ignoreRef()),
             "g",
@@ -742,13 +744,14 @@ class WireProtocolTest {
                 + "10cffffffffffffffff"),
         Arguments.of(
             new ForwardedWrite(5, moving(plan(RICH)), 6, KIT.system().ignoreRef()),
-            "W",
+            "I",
             "000000000000000500000000000000061470656b6b6f3a2f2f6c6f63616c2f69676e6f726508"
                 + "7369626c696e67730200ff0b416e6e73204bc3b67262653f0303616e6e03626f620363617402"
                 + "0200010202010103657665000000000000001d010364616e0300000000000000030200000000"
                 + "000000010000000000000009010100000000000000fffffffffffffffbac0200000000000000"
                 + "070019746578742f706c61696e3b20636861727365743d7574662d38010f782d7269616b2d6d"
-                + "6574612d77686f08c3a46e6e6368656e030102030600000101020203030404050503000101"),
+                + "6574612d77686f08c3a46e6e6368656e030102030600000101020203030404050503000101"
+                + "0000000000000007000007ffffffffff00"),
         Arguments.of(
             new WriteAnswered(
                 7, ANN, new WriteOutcome.Written(TWO, new Context(TWO.seen(), "bob"))),
@@ -766,20 +769,6 @@ class WireProtocolTest {
     assertThat(wire.manifest(message)).isEqualTo(letter);
     assertThat(HexFormat.of().formatHex(wire.toBinary(message))).isEqualTo(hex);
     assertThat(wire.fromBinary(HexFormat.of().parseHex(hex), letter)).isEqualTo(message);
-  }
-
-  /** Nodes without support for moving partitions send this form. */
-  @Test
-  void readsForwardedWriteWithoutGroupsAndStamp() {
-    String hex =
-        "000000000000000500000000000000061470656b6b6f3a2f2f6c6f63616c2f69676e6f726508"
-            + "7369626c696e67730200ff0b416e6e73204bc3b67262653f0303616e6e03626f620363617401"
-            + "0364616e03000000000000000302000000000000000100000000000000090101000000000000"
-            + "00fffffffffffffffbac0200000000000000070019746578742f706c61696e3b206368617273"
-            + "65743d7574662d38010f782d7269616b2d6d6574612d77686f08c3a46e6e6368656e03010203"
-            + "0600000101020203030404050503000101";
-    assertThat(COORDINATION.fromBinary(HexFormat.of().parseHex(hex), "w"))
-        .isEqualTo(new ForwardedWrite(5, plan(RICH), 6, KIT.system().ignoreRef()));
   }
 
   /** The serializer that the configuration binds to the message. */

@@ -111,7 +111,8 @@ final class MemoryReplica {
     if (damaged.contains(key)) return new Refused(request, name, Reason.RECORD_DAMAGED);
     Siblings stored = record(key).siblings();
     if (stored.memoryBytes() > get.digestAboveBytes())
-      return new VnodeProtocol.DigestRead(request, name, VnodeProtocol.DigestRead.of(key, stored));
+      return new VnodeProtocol.DigestRead(
+          request, name, VnodeProtocol.DigestRead.of(key, stored), 0);
     return new VnodeProtocol.KeyRead(request, name, stored, record(key).policy(), true);
   }
 

@@ -32,7 +32,7 @@ class ReapRoundProperties {
     for (int i = 0; i < 1 + random.nextInt(4); i++)
       tombstones.add(
           new DeletedKey(new LeafEntry(Key.of("b", "k" + i), i + 1), 1 + random.nextInt(4)));
-    ReapPlan plan = new ReapPlan(ring, List.of(), tombstones, random.nextBoolean());
+    ReapPlan plan = new ReapPlan(ring, List.of(), tombstones);
     Set<NodeId> reachable = new HashSet<>(ring);
     if (random.nextInt(10) == 0) reachable.remove(ring.get(random.nextInt(ring.size())));
     run(random, plan, reachable);
@@ -67,7 +67,7 @@ class ReapRoundProperties {
         assertThat(spare).containsAll(plan.preference());
         for (LeafEntry entry : reap.entries())
           for (NodeId primary : primaries(plan, entry))
-            assertThat(plan.storeMarks() ? marked : confirmed).contains(List.of(primary, entry));
+            assertThat(marked).contains(List.of(primary, entry));
       }
       open.addAll(step.effects());
     }

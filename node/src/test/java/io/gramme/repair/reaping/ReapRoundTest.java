@@ -35,8 +35,7 @@ class ReapRoundTest {
       new ReapPlan(
           List.of(ANN, BOB, CAT, DAN),
           List.of(),
-          List.of(new DeletedKey(CART, 3), new DeletedKey(BOX, 2)),
-          false);
+          List.of(new DeletedKey(CART, 3), new DeletedKey(BOX, 2)));
 
   private final List<ReapEffect> effects = new ArrayList<>();
   private ReapRound round;
@@ -69,7 +68,8 @@ class ReapRoundTest {
     apply(round.onConfirmed(CAT, List.of(CART)));
     assertThat(effects).isEmpty();
     apply(round.onConfirmed(DAN, List.of()));
-    assertThat(effects).containsExactly(new AwaitDrained());
+    apply(round.onMarked());
+    assertThat(effects).containsExactly(new AwaitMark(), new AwaitDrained());
     effects.clear();
     apply(round.onDeadline());
     for (NodeId node : List.of(ANN, BOB, CAT)) apply(round.onConfirmed(node, List.of()));
@@ -154,8 +154,7 @@ class ReapRoundTest {
 
   @Test
   void reapsNothingBeforeCleanupOfLeavingNode() {
-    ReapPlan plan =
-        new ReapPlan(List.of(ANN), List.of(DAN), List.of(new DeletedKey(CART, 1)), false);
+    ReapPlan plan = new ReapPlan(List.of(ANN), List.of(DAN), List.of(new DeletedKey(CART, 1)));
     apply(ReapRound.begin(plan, Set.of(ANN)));
     assertThat(effects).containsExactly(new Report(ReapEnding.MEMBER_UNREACHABLE, 0));
     effects.clear();
@@ -184,6 +183,7 @@ class ReapRoundTest {
     apply(round.onConfirmed(BOB, List.of(CART, BOX)));
     apply(round.onConfirmed(CAT, List.of(new LeafEntry(CART.key(), 99))));
     apply(round.onConfirmed(DAN, List.of()));
+    apply(round.onMarked());
     apply(round.onDeadline());
     for (NodeId node : PLAN.participants()) apply(round.onConfirmed(node, List.of()));
     assertThat(effects)
@@ -221,6 +221,7 @@ class ReapRoundTest {
     noHints();
     apply(round.onConfirmed(DAN, List.of()));
     for (NodeId node : List.of(ANN, BOB, CAT)) apply(round.onConfirmed(node, List.of(CART, BOX)));
+    apply(round.onMarked());
     apply(round.onDeadline());
     effects.clear();
     for (NodeId node : List.of(ANN, BOB, CAT)) apply(round.onConfirmed(node, List.of()));
@@ -248,8 +249,7 @@ class ReapRoundTest {
   }
 
   private void confirmWithMarks() {
-    ReapPlan plan =
-        new ReapPlan(List.of(ANN, BOB), List.of(), List.of(new DeletedKey(CART, 3)), true);
+    ReapPlan plan = new ReapPlan(List.of(ANN, BOB), List.of(), List.of(new DeletedKey(CART, 3)));
     apply(ReapRound.begin(plan, Set.of(ANN, BOB)));
     for (NodeId node : List.of(ANN, BOB)) {
       apply(round.onHints(node, 0));
@@ -265,11 +265,11 @@ class ReapRoundTest {
   void reapsInRingWithFewerMembersThanReplicas() {
     apply(
         ReapRound.begin(
-            new ReapPlan(List.of(ANN), List.of(), List.of(new DeletedKey(CART, 3)), false),
-            Set.of(ANN)));
+            new ReapPlan(List.of(ANN), List.of(), List.of(new DeletedKey(CART, 3))), Set.of(ANN)));
     apply(round.onHints(ANN, 0));
     apply(round.onRoots(ANN, Set.of(3)));
     apply(round.onConfirmed(ANN, List.of(CART)));
+    apply(round.onMarked());
     apply(round.onDeadline());
     apply(round.onConfirmed(ANN, List.of()));
     assertThat(effects).contains(new Reap(ANN, List.of(CART)));

@@ -107,7 +107,6 @@ class RunningReapsTest {
     changeMembers(
         new RunningReaps.Members(
             Set.of(ANN),
-            node -> true,
             RunningReapsTest::confirm,
             (to, it) -> it.replyTo().tell(new HintProtocol.HintsCounted(it.request(), to, 0)),
             (to, it) -> {
@@ -146,10 +145,6 @@ class RunningReapsTest {
 
   private static RunningReaps.Members members(Consumer<HintProtocol.CountHints> hints) {
     return new RunningReaps.Members(
-        Set.of(ANN),
-        node -> true,
-        (to, command) -> {},
-        (to, count) -> hints.accept(count),
-        (to, mark) -> {});
+        Set.of(ANN), (to, command) -> {}, (to, count) -> hints.accept(count), (to, mark) -> {});
   }
 }

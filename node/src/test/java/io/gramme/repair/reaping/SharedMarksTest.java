@@ -169,7 +169,6 @@ class SharedMarksTest {
   private RunningReaps.Members members() {
     return new RunningReaps.Members(
         Set.of(ANN),
-        node -> true,
         this::serve,
         (to, it) -> it.replyTo().tell(new HintProtocol.HintsCounted(it.request(), to, 0)),
         (to, it) -> marks.add(it));

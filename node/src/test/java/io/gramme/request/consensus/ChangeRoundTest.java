@@ -12,7 +12,6 @@ import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.model.Blob;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
 import io.gramme.core.patch.ChangeKind;
@@ -31,8 +30,8 @@ class ChangeRoundTest {
   /** Appends its bytes and replies with the result. Some words have other effects. */
   private record Append() implements ChangeKind {
     @Override
-    public Feature feature() {
-      return Feature.BATCHES;
+    public String name() {
+      return "append";
     }
 
     @Override
@@ -150,9 +149,7 @@ class ChangeRoundTest {
 
   private RoundFixture batch(boolean isConfirmed, String... texts) {
     List<KeyOperation.Change> changes =
-        Stream.of(texts)
-            .map(it -> KeyOperation.Change.shared(Feature.BATCHES, Blob.utf8(it)))
-            .toList();
+        Stream.of(texts).map(it -> KeyOperation.Change.shared("append", Blob.utf8(it))).toList();
     RoundFixture round = new RoundFixture(changes.get(0), isConfirmed);
     round.batch =
         new ChangeBatch(

@@ -9,7 +9,6 @@ import io.gramme.config.NodeSettings;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.model.Expiry;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Value;
@@ -36,7 +35,6 @@ import io.gramme.request.coordination.running.Coordinators;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
@@ -211,10 +209,11 @@ class ConsensusRequestsTest {
   }
 
   @Test
-  void forwardsBesideEarlierVersionAndWithdrawsLateCopy() {
+  void forwardsContendedKeyAndWithdrawsLateCopy() {
     Peers.Peer peer = new Peers.Peer(BOB, "pekko://gramme@127.0.0.1:1", true);
     coordinators.tell(new Coordinators.PeersChanged(new Peers(Map.of(BOB, peer))));
     ConsensusRequests origin = requests(BOB, ANN);
+    origin.onMessage(new ConsensusProtocol.GiveWay(BOB, PUT.key()));
     Trace trace = Trace.begin();
     origin.submit(PUT, LONG, trace, client.ref()::tell);
     Address from = bob.expectMessageClass(Forward.class).from();
@@ -229,9 +228,7 @@ class ConsensusRequestsTest {
 
   @Test
   void runsAtOriginUntilKeyIsContended() {
-    var peer =
-        new Peers.Peer(
-            BOB, "pekko://gramme@127.0.0.1:1", true, false, true, Set.of(Feature.ANY_COORDINATOR));
+    var peer = new Peers.Peer(BOB, "pekko://gramme@127.0.0.1:1", true);
     coordinators.tell(new Coordinators.PeersChanged(new Peers(Map.of(BOB, peer))));
     ConsensusRequests origin = requests(BOB, ANN);
     origin.submit(PUT, LONG, Trace.NONE, client.ref()::tell);

@@ -3,9 +3,9 @@ package io.gramme.request.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.core.model.Blob;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Value;
+import io.gramme.core.patch.PatchKind;
 import io.gramme.request.consensus.KeyQueues.Place;
 import io.gramme.request.coordination.Refusal;
 import java.time.Duration;
@@ -87,7 +87,7 @@ class KeyQueuesTest {
     Place unconfirmed = place(CART, "unconfirmed", 1);
     roomy.enter(unconfirmed);
     confirmed(new KeyOperation.Write(Condition.NONE, Value.text("milk")), END);
-    confirmed(new KeyOperation.Change(Feature.PATCH, Blob.EMPTY, Condition.HAS_VALUE, false), END);
+    confirmed(new KeyOperation.Change(PatchKind.NAME, Blob.EMPTY, Condition.HAS_VALUE, false), END);
     Place last = confirmed(change(1), END);
     assertThat(roomy.takeChanges(first, 0)).containsExactly(last);
     assertThat(List.of(first, unconfirmed, last)).filteredOn(Place::isTaken).containsExactly(last);
@@ -123,7 +123,7 @@ class KeyQueuesTest {
   }
 
   private static KeyOperation.Change change(long bytes) {
-    return KeyOperation.Change.shared(Feature.PATCH, Blob.wrap(new byte[(int) bytes]));
+    return KeyOperation.Change.shared(PatchKind.NAME, Blob.wrap(new byte[(int) bytes]));
   }
 
   private Place confirmed(KeyOperation operation, long endNanos) {

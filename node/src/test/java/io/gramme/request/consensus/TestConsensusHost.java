@@ -3,7 +3,6 @@ package io.gramme.request.consensus;
 import io.gramme.cluster.liveness.Lateness;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.NodeTime;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.request.coordination.ReplicaSet;
 import io.gramme.request.coordination.running.Coordinators;
@@ -37,11 +36,6 @@ public record TestConsensusHost(
   @Override
   public Optional<ReplicaSet> replicas(int partition, int n) {
     return Optional.of(ReplicaSet.unfenced(primaries));
-  }
-
-  @Override
-  public boolean supports(NodeId peer, Feature feature) {
-    return true;
   }
 
   @Override

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import com.google.common.collect.Iterables;
 import com.typesafe.config.ConfigFactory;
 import io.gramme.cluster.buckets.BucketCatalog;
-import io.gramme.cluster.buckets.BucketKeeper;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.cluster.liveness.Lateness;
 import io.gramme.cluster.liveness.ProbeAnswer;
@@ -48,8 +47,6 @@ import io.gramme.request.coordination.running.Coordinators;
 import io.gramme.service.AdminResult;
 import io.gramme.service.NodeView;
 import io.gramme.service.TestViews;
-import io.gramme.service.data.GossipedBuckets;
-import io.gramme.service.data.MarkedFeature;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -89,7 +86,6 @@ class RecordImportTest {
   private final TestProbe<VnodeProtocol.Input> vnodes = kit.createTestProbe();
   private final TestProbe<HintProtocol.Command> hints = kit.createTestProbe();
   private final TestProbe<Admission.Command> admission = kit.createTestProbe();
-  private final TestProbe<BucketKeeper.Command> keeper = kit.createTestProbe();
   private final CompletableFuture<List<Optional<Refusal>>> rounds = new CompletableFuture<>();
   private final AtomicInteger counted = new AtomicInteger();
   private final RecordImport recordImport =
@@ -98,7 +94,6 @@ class RecordImportTest {
           coordinators(),
           hints.ref(),
           admission.ref(),
-          new GossipedBuckets(view, keeper.ref(), kit.scheduler()),
           (batch, timeout) -> rounds,
           counted::addAndGet,
           kit.system());
@@ -292,35 +287,12 @@ class RecordImportTest {
   }
 
   @Test
-  void createsTheTypeOfOldCountersBeforeItImportsOne() {
-    ringOf(ANN);
-    take(oldCounter());
-    var create = keeper.expectMessageClass(BucketKeeper.Create.class);
-    assertThat(create.scope().type()).isEqualTo(MarkedFeature.OLD_COUNTERS.markingType());
-    assertThat(create.values()).containsEntry("gramme_datatype", "counter");
-  }
-
-  @Test
-  void rejectsOldCounterWhileTheVersionOfAMemberIsUnknown() {
-    ringOf(ANN, new NodeId("bob"));
-    assertThat(take(oldCounter()).toCompletableFuture().join())
-        .isEqualTo(
-            AdminResult.refused(
-                "these members have a version without old counters, or an unknown one; upgrade or"
-                    + " start them: bob"));
-  }
-
-  @Test
   void rejectsOldCounterThatExpires() {
     ringOf(ANN);
     assertThat(take(oldCounter(new Expiry.At(9))).toCompletableFuture().join())
         .isEqualTo(
             AdminResult.refused(
                 "the bucket type default of this ring has no counters that expire"));
-  }
-
-  private static RecordBatch oldCounter() {
-    return oldCounter(Expiry.NEVER);
   }
 
   private static RecordBatch oldCounter(Expiry expiry) {

@@ -94,7 +94,7 @@ class ClusterSummaryTest {
   }
 
   @Test
-  void memberOfEarlierVersionIsUpWithoutFigures() {
+  void memberIsUpBeforeItsFirstReport() {
     MemberOverview released =
         member(document(reply("ann", true, Optional.of(MemberReport.NONE))), 0);
     assertThat(released.state()).isEqualTo("up");

@@ -129,11 +129,12 @@ class CoordinatedQueriesTest {
   }
 
   @Test
-  void namesPeerThatHasNotReportedIndexes() {
+  void namesUnreachablePeer() {
     view.publishRing(QueriedRing.settled(2, 8));
-    view.publishPeers(new Peers(Map.of(BOB, new Peers.Peer(BOB, "", true))));
+    view.publishPeers(new Peers(Map.of(BOB, new Peers.Peer(BOB, "", false))));
+
     assertThat(((Insufficient) page(Turn.FIRST, LONG).join()).obstacles())
-        .containsOnlyKeys(Obstacle.WITHOUT_INDEXES);
+        .containsOnlyKeys(Obstacle.UNREACHABLE);
     assertThat(failed.total()).isEqualTo(1);
   }
 

@@ -150,7 +150,6 @@ class IndexRoundProperties {
     ring.properties =
         ring.properties.with(Map.of("n_val", List.of(1, 3, 3, 3, 5).get(members - 1)));
     if (random.nextInt(6) == 0) ring.properties = ring.properties.with(Map.of("n_val", 1));
-    ring.hasSharedScans = random.nextInt(3) > 0;
     ring.mayHaveNewReplicas = random.nextInt(4) == 0;
     for (int key = random.nextInt(90); key > 0; key--) write("k" + key);
     for (int faults = random.nextInt(3); faults > 0; faults--)
@@ -194,8 +193,7 @@ class IndexRoundProperties {
     switch (random.nextInt(4)) {
       case 0 -> ring.paused.add(node);
       case 1 -> ring.unverified.add(node);
-      case 2 -> ring.standings.put(node, Standing.UNREACHABLE);
-      default -> ring.standings.put(node, Standing.WITHOUT_INDEXES);
+      default -> ring.standings.put(node, Standing.UNREACHABLE);
     }
   }
 

@@ -133,7 +133,7 @@ class IndexRoundTest {
 
   @Test
   void limitsRequestsInFlightWithoutSharedScans() {
-    ring.hasSharedScans = false;
+    range = TermRange.ALL_KEYS;
     ring.ring = QueriedRing.settled(3, 256);
     assertThat(page(10)).isEqualTo(new Page(List.of(), true));
     assertThat(ring.maxScansInFlight).isEqualTo(RingMerge.MAX_REQUESTS);
@@ -156,8 +156,7 @@ class IndexRoundTest {
     ring.store("k", Siblings.of(delete), List.of(BOB, CAT));
     ring.standings.put(BOB, Standing.UNREACHABLE);
     assertThat(keys(page(10))).containsExactly("a");
-    ring.hasSharedScans = false;
-    assertThat(keys(page(10))).containsExactly("a");
+
     range = TermRange.ALL_KEYS;
     assertThat(keys(page(10))).containsExactly("a");
   }
@@ -257,13 +256,13 @@ class IndexRoundTest {
   }
 
   @Test
-  void sendsNothingToMemberWithoutIndexes() {
-    ring.standings.put(BOB, Standing.WITHOUT_INDEXES);
+  void sendsNothingToUnreachableMember() {
+    ring.standings.put(BOB, Standing.UNREACHABLE);
     ring.mayHaveNewReplicas = true;
     assertThat(page(10)).isInstanceOf(Page.class);
     ring.unverified.add(CAT);
     assertThat(((Insufficient) page(10)).obstacles())
-        .containsOnlyKeys(Obstacle.WITHOUT_INDEXES, Obstacle.UNVERIFIED);
+        .containsOnlyKeys(Obstacle.UNREACHABLE, Obstacle.UNVERIFIED);
     assertThat(ring.effects(Search.class)).map(Search::node).doesNotContain(BOB);
   }
 

@@ -109,7 +109,6 @@ final class QueriedRing implements QueryEffect.Shell {
   Ring ring;
   BucketProperties properties = BucketProperties.NEW_TYPE;
   boolean mayHaveNewReplicas;
-  boolean hasSharedScans = true;
   int filledReplicas = Integer.MAX_VALUE;
   long nowMillis = START_MILLIS;
 
@@ -255,8 +254,7 @@ final class QueriedRing implements QueryEffect.Shell {
         NODES.get(0),
         node -> now.getOrDefault(node, Standing.REACHABLE),
         mayHaveNewReplicas,
-        Math.min(filledReplicas, properties.replicas()),
-        hasSharedScans);
+        Math.min(filledReplicas, properties.replicas()));
   }
 
   private void perform(List<QueryEffect> next) {

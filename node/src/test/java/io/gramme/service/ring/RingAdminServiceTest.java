@@ -15,6 +15,7 @@ import io.gramme.cluster.ringstate.RingState;
 import io.gramme.cluster.ringstate.SeedClient;
 import io.gramme.cluster.ringstate.StagedChanges;
 import io.gramme.config.NodeSettings.NewRingSettings;
+import io.gramme.core.model.BuildVersion;
 import io.gramme.core.model.Endpoint;
 import io.gramme.core.model.Feature;
 import io.gramme.core.model.Member;
@@ -132,7 +133,8 @@ class RingAdminServiceTest {
 
     void add(NodeDescriptor descriptor) {
       there.put(
-          new Endpoint(descriptor.http()), new Introduction(descriptor, 0, FormatVersions.OURS));
+          new Endpoint(descriptor.http()),
+          new Introduction(descriptor, 0, FormatVersions.OURS, BuildVersion.OURS.number()));
     }
   }
 
@@ -195,7 +197,7 @@ class RingAdminServiceTest {
         service.stage(new MembershipRequest.Join(new Endpoint("bob:8098")));
     RingProtocol.StageNewcomer stage = keeper.expectMessageClass(RingProtocol.StageNewcomer.class);
     assertThat(stage.newcomer()).isEqualTo(BOB);
-    assertThat(stage.support().lacking(Feature.PATCH, Set.of(BOB.id()), false)).isEmpty();
+    assertThat(stage.support().lacking(Feature.FURTHER_REPLICAS, Set.of(BOB.id()))).isEmpty();
     assertThat(stage.change()).isEqualTo(new Change.Join(BOB.member()));
     stage.replyTo().tell(STAGED);
     assertThat(done(staged)).asString().startsWith("staged: bob joins; nothing moves yet; next");
@@ -333,6 +335,7 @@ class RingAdminServiceTest {
 
   @Test
   void forwardsRequestsOfOtherNodesToKeeper() {
+    others.add(BOB);
     service.accept(RingExchange.ofSnapshot(new byte[] {7}, ""));
     assertThat(keeper.expectMessageClass(RingProtocol.Adopt.class).snapshot()).containsExactly(7);
     service.accept(RingExchange.ofNewNode(BOB.document(), Optional.empty()));
@@ -355,14 +358,14 @@ class RingAdminServiceTest {
 
   /** Whether an operator names the new node, or it asks for itself. */
   @Test
-  void refusesEarlierVersionWhenRingHasDataTypes() {
-    others.there.put(new Endpoint(BOB.http()), new Introduction(BOB, 0, new FormatVersions(1, 1)));
-    view.publishFormat(Feature.DATA_TYPES.format());
+  void refusesVersionBeforeLastRelease() {
+    others.there.put(
+        new Endpoint(BOB.http()), new Introduction(BOB, 0, FormatVersions.OURS, "0.5.0"));
     List<CompletionStage<AdminResult>> refused =
         List.of(
             service.stage(new MembershipRequest.Join(new Endpoint(BOB.http()))),
             service.accept(RingExchange.ofNewNode(BOB.document(), Optional.empty())));
-    for (var each : refused) assertThat(of(each)).asString().contains("upgrade it");
+    for (var each : refused) assertThat(of(each)).asString().contains("has version 0.5.0");
     keeper.expectNoMessage();
   }
 

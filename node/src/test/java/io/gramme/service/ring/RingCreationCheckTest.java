@@ -14,6 +14,7 @@ import io.gramme.service.Introduction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RingCreationCheckTest {
@@ -23,7 +24,7 @@ class RingCreationCheckTest {
   private static Introduction node(String id, long epoch, int wire) {
     NodeDescriptor descriptor =
         new NodeDescriptor(new NodeId(id), 100, "", id + ":8098", "d-" + id, 7);
-    return new Introduction(descriptor, epoch, new FormatVersions(wire, 1));
+    return new Introduction(descriptor, epoch, new FormatVersions(wire, Set.of()), "0.6.0");
   }
 
   private static RingCreationCheck.Contact contact(String host, Introduction node) {
@@ -103,7 +104,7 @@ class RingCreationCheckTest {
   private static ObjectNode self(Introduction node) {
     ObjectNode self = (ObjectNode) Documents.tree(node.descriptor().document());
     self.set("formats", Documents.tree(node.formats().document()));
-    return self.put("ring_epoch", node.ringEpoch());
+    return self.put("version", node.version()).put("ring_epoch", node.ringEpoch());
   }
 
   private static Optional<Introduction> read(JsonNode self) {
@@ -143,6 +144,6 @@ class RingCreationCheckTest {
   @Test
   void returnsNoFormatWhenItIsMissing() {
     Introduction silent = read(self(node("bob")).without("formats")).orElseThrow();
-    assertThat(RingCreationCheck.problem(contact("h2", silent), FormatVersions.OURS)).isPresent();
+    assertThat(RingCreationCheck.problem(contact("h2", silent))).isPresent();
   }
 }

@@ -236,10 +236,10 @@ class NodeAdminTest {
             "d2",
             1,
             RingIdentity.NONE,
-            new FormatVersions(99, 1),
+            new FormatVersions(99, Set.of()),
             "",
             Set.of(),
-            ReapMark.UNKNOWN,
+            ReapMark.NEW,
             false,
             0);
     view.publishProbeAnswers(new TreeMap<>(Map.of(BOB, bob)));

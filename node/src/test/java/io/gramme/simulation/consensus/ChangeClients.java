@@ -6,7 +6,6 @@ import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Expiry;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.NodeId;
@@ -147,7 +146,7 @@ public final class ChangeClients implements Clients {
 
   private static KeyOperation change(Patch patch, boolean isAlone) {
     return new KeyOperation.Change(
-        Feature.PATCH, PatchKind.encode(patch, true), Condition.NONE, isAlone);
+        PatchKind.NAME, PatchKind.encode(patch, true), Condition.NONE, isAlone);
   }
 
   private void request(Key key, KeyOperation operation, int element) {

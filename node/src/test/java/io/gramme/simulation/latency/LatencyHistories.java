@@ -17,7 +17,6 @@ public final class LatencyHistories implements Histories {
     Scenario scenario = Scenario.of(seed).planting(fault).nodes(5).faults();
     scenario.partitions = 8;
     scenario.hasZones = false;
-    scenario.hasEarlierVersion = false;
     scenario.maxClockErrorMillis = 0;
     scenario.maxSyncMillis = 4;
     scenario.suspicionMillis = Suspicions.TIMEOUT.toMillis();

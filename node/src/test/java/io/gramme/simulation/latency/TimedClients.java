@@ -11,7 +11,6 @@ import io.gramme.core.index.TermRange;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.DataType;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.NodeId;
@@ -145,7 +144,7 @@ final class TimedClients implements Clients {
           store.decide(
               key(SESSIONS, -1 - world.scenario.seed),
               KeyOperation.Change.shared(
-                  Feature.PATCH, PatchKind.encode(new Patch.Increment(1, Lifetime.ENDLESS), true)),
+                  PatchKind.NAME, PatchKind.encode(new Patch.Increment(1, Lifetime.ENDLESS), true)),
               TIMEOUT,
               end::accept);
     }

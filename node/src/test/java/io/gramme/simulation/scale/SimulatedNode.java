@@ -10,6 +10,7 @@ import io.gramme.cluster.ringstate.GossipMessage;
 import io.gramme.cluster.ringstate.RingProtocol.IntroductionReply;
 import io.gramme.cluster.ringstate.RingState;
 import io.gramme.cluster.ringstate.SimulatedRingNode;
+import io.gramme.core.model.BuildVersion;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.Ring;
@@ -265,9 +266,9 @@ final class SimulatedNode implements SimulatedRingNode.Network, SimulatedTransfe
         1,
         RingIdentity.NONE,
         FormatVersions.OURS,
-        "",
+        BuildVersion.OURS.number(),
         Set.of(),
-        ReapMark.UNKNOWN,
+        ReapMark.NEW,
         false,
         0);
   }

@@ -164,11 +164,11 @@ class EntryBytesTest {
   @Test
   void writesIdentityAsTextWithChecksum() throws IOException {
     DurableFile file = new DurableFile(scratch.at("identity"));
-    new Identity(1, new NodeId("ann"), 9, 2, 7, true, false, new BootId("monday")).writeTo(file);
+    new Identity(new NodeId("ann"), 9, 2, 7, true, false, new BootId("monday")).writeTo(file);
     assertThat(file.text())
         .isEqualTo(
             """
-            format=1
+            format=5
             node=ann
             directory=0000000000000009
             starts=2
@@ -176,7 +176,7 @@ class EntryBytesTest {
             clean=true
             suspect=false
             boot=monday
-            checksum=7f8dcef8
+            checksum=bcab8c4c
             """);
   }
 

@@ -224,7 +224,7 @@ final class CommandFormats {
         });
   }
 
-  /** Version 0.2 neither sends nor reads these fields, and 0.3 only the first two. */
+  /** A message omits the last fields that have their defaults. Version 0.6.0 does so too. */
   private static void writeLaterFields(SearchPartitions search, ByteWriter out) {
     Query query = search.search().query();
     boolean needsAll =
@@ -249,7 +249,7 @@ final class CommandFormats {
     return new TermSearch(query, TermEntry.readFrom(in), in.readVarInt(), in.readVarLong());
   }
 
-  /** The size limit is an optional last field: the first release neither sends nor reads it. */
+  /** The size limit is an optional last field. */
   private Format<String, Get> get() {
     return format(
         "g",

@@ -14,10 +14,7 @@ import java.util.List;
 import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/**
- * The messages of queries. A coordinator sends them only to a peer that reports the feature {@code
- * indexes}, so earlier versions receive neither them nor their responses.
- */
+/** The messages of queries. */
 public interface QueryProtocol {
 
   /**
@@ -51,8 +48,7 @@ public interface QueryProtocol {
 
     /**
      * A page without progress ends before a term that is too long for the expression. Its refusal
-     * is {@link Reason#ANSWER_TOO_LARGE}: version 0.2 can decode that, and no other cause of it
-     * applies to a search.
+     * is {@link Reason#ANSWER_TOO_LARGE}: no other cause of it applies to a search.
      */
     public boolean isAdvancedBy(IndexPage page) {
       return page.isEnd() || !page.last().equals(after);
@@ -82,7 +78,7 @@ public interface QueryProtocol {
    * accept.
    *
    * @param isShared whether the targets share the limits of the search, and one {@link
-   *     TermsOfNode}. Only an index with stored entries permits it, and version 0.2 ignores it
+   *     TermsOfNode}. Only an index with stored entries permits it
    */
   record SearchPartitions(
       TermSearch search,

@@ -234,7 +234,7 @@ final class ReplyFormats {
     return Iterables.concat(Iterables.transform(parts, TermsOfNode.Part::entries));
   }
 
-  /** An optional last field with one flag for each entry. Versions up to 0.4 ignore it. */
+  /** An optional last field with one flag for each entry. */
   private static void writeContested(
       Iterable<TermEntry> entries, Set<TermEntry> contested, ByteWriter out) {
     if (contested.isEmpty()) return;

@@ -353,19 +353,14 @@ public interface VnodeProtocol {
    * larger than the request's limit.
    *
    * @param digest digest of the key and its siblings, see {@link #of}
-   * @param bytes size of all values in memory; 0 from a released node, which does not send it
+   * @param bytes size of all values in memory
    */
   record DigestRead(long request, NodeId from, long digest, long bytes) implements Reply {
-
-    /** The response of a released node. */
-    public DigestRead(long request, NodeId from, long digest) {
-      this(request, from, digest, 0);
-    }
 
     /**
      * Equal digests mean equal versions with equal pasts and times; 0 without versions. An {@link
      * EntryDigest} does not distinguish an expired value from the tombstone that replaces it, so
-     * the tombstones count a second time. Released nodes send no digest of them.
+     * the tombstones count a second time.
      */
     public static long of(Key key, Siblings siblings) {
       EntryDigest all = EntryDigest.of(key, siblings);

@@ -1,6 +1,5 @@
 package io.gramme.request.coordination.running;
 
-import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.hints.HintProtocol;
 import io.gramme.replica.vnode.protocol.BundleProtocol.Bundle;
@@ -8,7 +7,6 @@ import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.request.coordination.running.CoordinationProtocol.ForwardedWrite;
 import io.gramme.request.coordination.running.CoordinationProtocol.WriteAnswered;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -19,15 +17,12 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param bundles the same actors, as the recipients of bundles
  * @param hints hint buffers of each node with a known address, including this one
  * @param coordinators coordinators of the other nodes
- * @param withoutIdentities nodes of an earlier version, which cannot read the identity of a write
  */
 record ActorTransport(
     Map<NodeId, Consumer<VnodeProtocol.Command>> vnodes,
     Map<NodeId, ActorRef<Bundle>> bundles,
     Map<NodeId, ActorRef<HintProtocol.Command>> hints,
     Map<NodeId, ActorRef<ForwardedWrite>> coordinators,
-    Set<NodeId> withoutIdentities,
-    boolean hasEarlierVersion,
     ActorRef<VnodeProtocol.Reply> replies,
     ActorRef<VnodeProtocol.Reply> ignoredReplies,
     ActorRef<WriteAnswered> forwardAnswers)
@@ -38,7 +33,6 @@ record ActorTransport(
     bundles = Map.copyOf(bundles);
     hints = Map.copyOf(hints);
     coordinators = Map.copyOf(coordinators);
-    withoutIdentities = Set.copyOf(withoutIdentities);
   }
 
   @Override
@@ -59,9 +53,7 @@ record ActorTransport(
 
   @Override
   public void forward(NodeId node, ForwardedWrite write) {
-    send(
-        coordinators.get(node),
-        withoutIdentities.contains(node) ? write.with(WriteIdentity.NONE) : write);
+    send(coordinators.get(node), write);
   }
 
   @Override

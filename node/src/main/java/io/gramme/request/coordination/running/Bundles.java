@@ -12,8 +12,8 @@ import java.util.Map;
 
 /**
  * Collects the commands of one step of a request, and sends them in one bundle for each node. A
- * command travels alone if it is large, if the peer's limit of bytes is reached, or if a member has
- * an earlier version. Not thread-safe.
+ * command travels alone if it is large, or if the peer's limit of bytes is reached. Not
+ * thread-safe.
  */
 public final class Bundles {
 
@@ -30,7 +30,7 @@ public final class Bundles {
   }
 
   public void add(NodeId node, Command command) {
-    if (router.transport().hasEarlierVersion() || !Bundle.suits(command)) {
+    if (!Bundle.suits(command)) {
       router.transport().sendToVnode(node, command);
       return;
     }

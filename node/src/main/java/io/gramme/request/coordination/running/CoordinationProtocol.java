@@ -1,6 +1,5 @@
 package io.gramme.request.coordination.running;
 
-import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.model.NodeId;
 import io.gramme.platform.wire.WireMessage;
 import io.gramme.request.coordination.WriteOutcome;
@@ -19,12 +18,7 @@ public interface CoordinationProtocol {
    */
   record ForwardedWrite(
       long request, WritePlan plan, long deadlineMillis, ActorRef<WriteAnswered> replyTo)
-      implements Coordinators.Command, WireMessage {
-
-    ForwardedWrite with(WriteIdentity identity) {
-      return new ForwardedWrite(request, plan.with(identity), deadlineMillis, replyTo);
-    }
-  }
+      implements Coordinators.Command, WireMessage {}
 
   /** A node will stop, so others should coordinate. It still serves as a replica. */
   record Stopping(NodeId node) implements Coordinators.Command, WireMessage {}

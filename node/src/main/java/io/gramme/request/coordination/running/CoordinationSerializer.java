@@ -1,7 +1,6 @@
 package io.gramme.request.coordination.running;
 
 import static io.gramme.platform.wire.Format.format;
-import static io.gramme.platform.wire.Format.readOnly;
 
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Version;
@@ -28,8 +27,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * The binary formats of {@link CoordinationProtocol}. A message that gains a field gets a new
- * letter, and the old one stays readable: {@code w} is a forwarded write without a replica set, and
- * {@code W} one without an identity.
+ * letter. Earlier releases have used {@code w} and {@code W}.
  */
 public final class CoordinationSerializer extends BinarySerializer {
 
@@ -43,26 +41,15 @@ public final class CoordinationSerializer extends BinarySerializer {
   private static List<Format<String, ? extends WireMessage>> formats(RefSerializer refs) {
     return List.of(
         format(
-                "I",
-                ForwardedWrite.class,
-                (it, out) -> {
-                  writeWrite(it, refs, out);
-                  it.plan().identity().writeTo(out);
-                },
-                in -> readWrite(refs, in, true).with(WriteIdentity.readFrom(in)))
-            .onlyIf(it -> !it.plan().identity().isNone()),
-        format(
-                "W",
-                ForwardedWrite.class,
-                (it, out) -> writeWrite(it, refs, out),
-                in -> readWrite(refs, in, true))
-            .onlyIf(it -> it.plan().identity().isNone()),
+            "I",
+            ForwardedWrite.class,
+            (it, out) -> writeWrite(it, refs, out),
+            in -> readWrite(refs, in)),
         format(
             "s",
             CoordinationProtocol.Stopping.class,
             (it, out) -> out.writeNode(it.node()),
             in -> new CoordinationProtocol.Stopping(in.readNode())),
-        readOnly("w", ForwardedWrite.class, in -> readWrite(refs, in, false)),
         format(
             "a",
             WriteAnswered.class,
@@ -79,12 +66,11 @@ public final class CoordinationSerializer extends BinarySerializer {
     writePlan(write.plan(), out);
   }
 
-  private static ForwardedWrite readWrite(
-      RefSerializer refs, ByteReader in, boolean hasReplicaSet) {
+  private static ForwardedWrite readWrite(RefSerializer refs, ByteReader in) {
     long request = in.readLong();
     long deadline = in.readLong();
     ActorRef<WriteAnswered> replyTo = refs.read(in);
-    return new ForwardedWrite(request, readPlan(in, hasReplicaSet), deadline, replyTo);
+    return new ForwardedWrite(request, readPlan(in), deadline, replyTo);
   }
 
   private static void writePlan(WritePlan plan, ByteWriter out) {
@@ -96,21 +82,23 @@ public final class CoordinationSerializer extends BinarySerializer {
     out.writeList(plan.needs(), it -> out.writeEnum(it.requirement()).writeVarLong(it.required()));
     plan.policy().writeTo(out);
     out.writeEnum(plan.durability()).writeVarLong(plan.syncedReplicas());
+    plan.identity().writeTo(out);
   }
 
-  private static WritePlan readPlan(ByteReader in, boolean hasReplicaSet) {
+  private static WritePlan readPlan(ByteReader in) {
     return new WritePlan(
-        in.readKey(),
-        in.readVarInt(),
-        hasReplicaSet ? readReplicaSet(in) : ReplicaSet.unfenced(in.readList(ByteReader::readNode)),
-        in.readList(ByteReader::readNode),
-        VersionVector.readFrom(in),
-        Version.readPayload(in),
-        WriteIdentity.NONE,
-        in.readList(need -> new Need(need.readEnum(Requirement.values()), need.readVarInt())),
-        ReplicationPolicy.readFrom(in),
-        in.readEnum(Durability.values()),
-        in.readVarInt());
+            in.readKey(),
+            in.readVarInt(),
+            readReplicaSet(in),
+            in.readList(ByteReader::readNode),
+            VersionVector.readFrom(in),
+            Version.readPayload(in),
+            WriteIdentity.NONE,
+            in.readList(need -> new Need(need.readEnum(Requirement.values()), need.readVarInt())),
+            ReplicationPolicy.readFrom(in),
+            in.readEnum(Durability.values()),
+            in.readVarInt())
+        .with(WriteIdentity.readFrom(in));
   }
 
   private static void writeReplicaSet(ReplicaSet replicas, ByteWriter out) {

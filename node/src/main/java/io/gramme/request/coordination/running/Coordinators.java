@@ -5,7 +5,6 @@ import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.liveness.Suspicions;
 import io.gramme.config.NodeSettings;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.hints.HintBuffers;
 import io.gramme.replica.hints.HintProtocol;
@@ -335,8 +334,7 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
   private Behavior<Command> onStop(Stop message) {
     NodeRefs<Command> others = NodeRefs.ofPeers(PATH, getContext().getSystem());
     for (NodeId peer : peers.reachable())
-      if (peers.supports(peer, Feature.ANY_COORDINATOR))
-        others.on(peer, peers).tell(new CoordinationProtocol.Stopping(node.id()));
+      others.on(peer, peers).tell(new CoordinationProtocol.Stopping(node.id()));
     dependencies.lateness().onStopping(node.id());
     requests.onStop(() -> message.drained().complete(null));
     return this;
@@ -345,12 +343,6 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
   private Behavior<Command> onStopping(CoordinationProtocol.Stopping message) {
     dependencies.lateness().onStopping(message.node());
     return this;
-  }
-
-  private Consumer<VnodeProtocol.Command> senderTo(NodeId id, ActorRef<VnodeProtocol.Command> ref) {
-    return peers.supports(id, Feature.BATCHES)
-        ? BatchProtocol.batchingCommands(ref, getContext().getExecutionContext())
-        : ref::tell;
   }
 
   /** Finds all refs once per change of the peers, so that a request only reads maps. */
@@ -362,23 +354,18 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
         .all(peers)
         .forEach(
             (id, ref) -> {
-              vnodes.put(id, senderTo(id, ref));
+              vnodes.put(
+                  id,
+                  id.equals(node.id())
+                      ? ref::tell
+                      : BatchProtocol.batchingCommands(ref, getContext().getExecutionContext()));
               bundles.put(id, ref.unsafeUpcast());
             });
-    Set<NodeId> withoutIdentities = new HashSet<>();
-    boolean hasEarlierVersion = false;
-    for (Peers.Peer peer : peers.byId().values()) {
-      boolean mayRun = peer.isReachable() || peer.isSuspected();
-      hasEarlierVersion |= mayRun && !peer.supports(Feature.ANY_COORDINATOR);
-      if (!peer.supports(Feature.WRITE_IDENTITIES)) withoutIdentities.add(peer.id());
-    }
     return new ActorTransport(
         vnodes,
         bundles,
         NodeRefs.of(HintBuffers.PATH, system, node.id(), dependencies.hints()).all(peers),
         NodeRefs.<CoordinationProtocol.ForwardedWrite>ofPeers(PATH, system).all(peers),
-        withoutIdentities,
-        hasEarlierVersion,
         replies,
         system.ignoreRef(),
         forwardAnswers);

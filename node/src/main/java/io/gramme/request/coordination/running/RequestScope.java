@@ -89,11 +89,6 @@ public final class RequestScope {
     return request.router().takeHedge();
   }
 
-  /** See {@link Transport#hasEarlierVersion}. */
-  public boolean hasEarlierVersion() {
-    return router.get().transport().hasEarlierVersion();
-  }
-
   /** Receives the responses of replicas. */
   public ActorRef<VnodeProtocol.Reply> replies() {
     return router.get().transport().replies();

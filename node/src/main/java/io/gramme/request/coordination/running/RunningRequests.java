@@ -164,8 +164,7 @@ public final class RunningRequests<A> {
   /**
    * Coordinates the write on this node or rejects it: a write is never forwarded twice. A fallback
    * coordinates even if it can reach a primary that the sender cannot reach. The primary then
-   * receives the version as any other replica does. This node is the origin of a write from an
-   * earlier version, which sends no identity.
+   * receives the version as any other replica does.
    */
   public void onForwardedWrite(ForwardedWrite write) {
     NodeId self = settings.self();
@@ -179,17 +178,13 @@ public final class RunningRequests<A> {
       transport.answer(write, new WriteAnswered(write.request(), self, refused));
       return;
     }
-    boolean isFromEarlierVersion = write.plan().identity().isNone();
     admit(
-        isFromEarlierVersion ? clocks.identities().identify(write.plan()) : write.plan(),
+        write.plan(),
         CoordinatorChoice.ofForwarded(write.plan(), self),
         RequestTimeouts.ofForwarded(
             write.deadlineMillis(), replicaTimeoutOf(write.plan()), nowMillis()),
         Trace.NONE,
-        outcome -> {
-          WriteOutcome readable = isFromEarlierVersion ? outcome.forEarlierVersion() : outcome;
-          transport.answer(write, new WriteAnswered(write.request(), self, readable));
-        },
+        outcome -> transport.answer(write, new WriteAnswered(write.request(), self, outcome)),
         System.nanoTime());
   }
 

@@ -14,7 +14,6 @@ public interface Transport {
 
   void sendToVnode(NodeId node, VnodeProtocol.Command command);
 
-  /** Not while {@link #hasEarlierVersion}. */
   void sendBundle(NodeId node, Bundle bundle);
 
   void sendToHints(NodeId node, HintProtocol.Command command);
@@ -23,9 +22,6 @@ public interface Transport {
 
   /** Responds to the sender of a forwarded write. */
   void answer(CoordinationProtocol.ForwardedWrite write, CoordinationProtocol.WriteAnswered answer);
-
-  /** Whether a peer that may run lacks {@link io.gramme.core.model.Feature#ANY_COORDINATOR}. */
-  boolean hasEarlierVersion();
 
   /** Receives the responses of replicas and hint buffers. */
   ActorRef<VnodeProtocol.Reply> replies();

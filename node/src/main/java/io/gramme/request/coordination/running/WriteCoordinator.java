@@ -413,7 +413,7 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
   @Override
   public void startTimeout() {
     Duration timeout = request.timeouts().replicaTimeout();
-    boolean canHedge = !transport.hasEarlierVersion() && round.replaceable(reach).isPresent();
+    boolean canHedge = round.replaceable(reach).isPresent();
     Duration overdue = canHedge ? overdueAfter() : timeout;
     if (overdue.compareTo(timeout) >= 0 || overdue.compareTo(timeLeft()) >= 0) {
       timeOutAfter(timeout);

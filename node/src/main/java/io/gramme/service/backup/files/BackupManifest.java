@@ -3,7 +3,6 @@ package io.gramme.service.backup.files;
 import io.gramme.cluster.buckets.FilledReplicas;
 import io.gramme.cluster.buckets.ReplicaLines;
 import io.gramme.core.codec.MalformedBytesException;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Partitions;
 import io.gramme.storage.engine.DirectoryRefusedException;
@@ -23,13 +22,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
  * The list of files in one backup of a node. It is written last, so a backup with a manifest is
  * complete.
  *
- * @param format {@link #FORMAT}, or the disk format of a node with consistent types or change feeds
+ * @param format the disk format of the node; versions up to 0.6.0 write 1 for 2
  * @param origin the source of the data
  * @param ringInfo the ring at the time of the backup
  * @param takenMillis the start of the backup, in milliseconds since 1970
@@ -47,18 +45,10 @@ public record BackupManifest(
     Optional<BackupHistory> history,
     List<Entry> files) {
 
-  /** The format that every version reads. */
-  public static final int FORMAT = 1;
+  /** The only format that itself shows a consistent type. */
+  private static final int CONSISTENT_FORMAT = 3;
 
-  /** Earlier versions would restore a consistent type as an ordinary one. */
-  private static final int CONSISTENT_FORMAT = Feature.CONSISTENT_TYPES.format();
-
-  private static final List<String> FORMATS =
-      IntStream.rangeClosed(FORMAT, Feature.LATEST_FORMAT)
-          .map(BackupManifest::formatOf)
-          .distinct()
-          .mapToObj(Integer::toString)
-          .toList();
+  private static final List<String> FORMATS = List.of("1", "3", "4", "5");
 
   /** The suffix of a manifest file, after its {@link #name}. */
   public static final String SUFFIX = ".backup";
@@ -160,22 +150,12 @@ public record BackupManifest(
       long takenMillis,
       Optional<Instant> run,
       List<Entry> files) {
-    this(FORMAT, origin, ringInfo, takenMillis, run, Optional.empty(), files);
-  }
-
-  /** The format for a directory. Released versions write the first one also for data types. */
-  static int formatOf(int diskFormat) {
-    return diskFormat < CONSISTENT_FORMAT ? FORMAT : diskFormat;
+    this(1, origin, ringInfo, takenMillis, run, Optional.empty(), files);
   }
 
   /** Whether the ring had a consistent type. */
   public boolean hasConsistentTypes() {
     return format == CONSISTENT_FORMAT || ringInfo.hasConsistentTypes();
-  }
-
-  /** Whether the ring had a change feed, at the time of the backup or earlier. */
-  public boolean hasHadFeeds() {
-    return format >= Feature.CHANGE_FEEDS.format();
   }
 
   /** The name of the backup: its start time. Names sort by time. */

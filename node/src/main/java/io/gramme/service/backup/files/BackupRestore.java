@@ -2,6 +2,7 @@ package io.gramme.service.backup.files;
 
 import io.gramme.cluster.access.AccessCatalog;
 import io.gramme.cluster.access.LevelFile;
+import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.ringstate.RingState;
 import io.gramme.cluster.tls.RingLevelFile;
 import io.gramme.core.codec.MalformedBytesException;
@@ -78,12 +79,12 @@ public record BackupRestore(Path manifest, Path root, Extent extent, boolean isF
    * @param randomness supplies 64 random bits
    * @param now the wall clock
    * @param listener receives the number of bytes of each copy
-   * @return the manifest of the backup
+   * @return the bucket properties in the backup
    * @throws DirectoryRefusedException if the backup is incomplete or has an unknown format, or the
    *     directory is not empty; nothing has changed then
    * @throws StorageFailedException if a disk fails or is full; the restored files are deleted then
    */
-  public BackupManifest restore(LongSupplier randomness, Instant now, LongConsumer listener) {
+  public BucketCatalog restore(LongSupplier randomness, Instant now, LongConsumer listener) {
     BackupManifest backup = BackupManifest.read(manifest);
     BackupRepository repository = BackupRepository.of(manifest);
     try {
@@ -97,7 +98,8 @@ public record BackupRestore(Path manifest, Path root, Extent extent, boolean isF
         var marks =
             DirectoryMarks.ofStopped(root, newIdentity(backup, now, randomness), randomness);
         marks.apply(Loss.RESTORE, DirectoryMarks.RESTORED + backup.name());
-        keepLevels(backup);
+        BackupJournal journal = journalOf(backup);
+        keepLevels(journal);
         if (extent == Extent.WHOLE_RING) beginHistory(backup, now, randomness);
         else continueHistory(backup);
         Path hints = root.resolve("hints");
@@ -109,11 +111,11 @@ public record BackupRestore(Path manifest, Path root, Extent extent, boolean isF
         target.handOver();
         Files.delete(target.marker());
         new DurableFolder(root).sync();
+        return BucketCatalog.EMPTY.with(journal.changes());
       } catch (IOException | RuntimeException | Error e) {
         target.clear();
         throw e;
       }
-      return backup;
     } catch (IOException e) {
       throw new StorageFailedException("restoring " + root + ": " + FileOwner.explain(e, root), e);
     }
@@ -123,16 +125,18 @@ public record BackupRestore(Path manifest, Path root, Extent extent, boolean isF
    * A node needs its levels before it reads its journal. A ring whose members all have certificates
    * requires them of its peers.
    */
-  private void keepLevels(BackupManifest backup) throws IOException {
+  private void keepLevels(BackupJournal journal) throws IOException {
+    AccessCatalog catalog = journal.access().catalog();
+    if (catalog.levelsVersion() > 0) LevelFile.in(root).write(catalog);
+    Set<NodeId> members = journal.state().ring().map(Ring::participants).orElse(Set.of());
+    boolean haveCertificates =
+        !members.isEmpty() && journal.state().support().lacking(Feature.TLS, members).isEmpty();
+    if (haveCertificates || catalog.levels().isEnforced()) new RingLevelFile(root).writeStrict();
+  }
+
+  private BackupJournal journalOf(BackupManifest backup) throws IOException {
     try {
-      BackupJournal journal = BackupJournal.read(root);
-      AccessCatalog catalog = journal.access().catalog();
-      if (catalog.levelsVersion() > 0) LevelFile.in(root).write(catalog);
-      Set<NodeId> members = journal.state().ring().map(Ring::participants).orElse(Set.of());
-      boolean haveCertificates =
-          !members.isEmpty()
-              && journal.state().support().lacking(Feature.TLS, members, false).isEmpty();
-      if (haveCertificates || catalog.levels().isEnforced()) new RingLevelFile(root).writeStrict();
+      return BackupJournal.read(root);
     } catch (MalformedBytesException e) {
       throw BackupCheck.refusal(backup, List.of(e.getMessage()));
     }
@@ -210,7 +214,6 @@ public record BackupRestore(Path manifest, Path root, Extent extent, boolean isF
 
   private static Identity newIdentity(BackupManifest backup, Instant now, LongSupplier randomness) {
     return new Identity(
-        backup.format(),
         backup.origin().node(),
         DirectoryMarks.newId(randomness),
         startCount(backup, now),

@@ -10,7 +10,6 @@ import io.gramme.storage.DirectoryLock;
 import io.gramme.storage.Identity;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.StoreDamagedException;
-import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.DurableFolder;
 import io.gramme.storage.files.FileOwner;
 import io.gramme.storage.files.FileThrottle;
@@ -217,13 +216,9 @@ public record NodeBackup(
       Files.copy(root.resolve(FAILED_WRITES), staging.resolve(FAILED_WRITES));
     RepositoryCopy shelving = new RepositoryCopy(staging, listener);
     List<Entry> files = shelving.all(options.bytesPerSecond(), stopped);
-    // The format never falls, so after the copies it covers all that they contain.
-    int format =
-        BackupManifest.formatOf(
-            Identity.readFrom(new DurableFile(root.resolve("identity"))).format());
     BackupManifest manifest =
         new BackupManifest(
-            format,
+            Identity.FORMAT,
             origin,
             options.ringInfo(),
             takenMillis,

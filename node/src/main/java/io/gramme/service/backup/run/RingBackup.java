@@ -142,8 +142,8 @@ public record RingBackup(List<MemberBackup> members, boolean isSettled, Instant 
   }
 
   /**
-   * Asks one member after the other, because earlier versions do not compute the coverage. Those
-   * that can name the buckets with unfilled replicas come first.
+   * Asks one member after the other, until one responds. Those that can name the buckets with
+   * unfilled replicas come first.
    */
   private Optional<CoverageReport> coverage(List<MemberOutcome> done) {
     // A member computes the coverage for one ring. Only the backups show where partitions were.

@@ -171,7 +171,7 @@ public record Findings(ClusterState cluster) {
   private void addVersions(List<Problem> found) {
     List<String> versions =
         cluster.members().stream()
-            .map(member -> member.isEarlier() ? "an earlier one" : member.version())
+            .map(MemberState::version)
             .filter(version -> !version.isEmpty())
             .distinct()
             .sorted()

@@ -63,11 +63,6 @@ public record MemberState(
     return capacity == 0;
   }
 
-  /** Whether its version is too old to send a report. */
-  boolean isEarlier() {
-    return isServing() && report.isEmpty() && version.isEmpty();
-  }
-
   /** The host of its HTTP address. */
   String host() {
     return http.substring(0, Math.max(0, http.lastIndexOf(':')));

@@ -83,7 +83,7 @@ public record StopCheck(
 
   /** A replica that still lacks data must not be the only one that remains. */
   private void addReasons(List<String> reasons, MemberState member, Count hints) {
-    if (member.isServing() && member.report().isEmpty() && !member.isEarlier())
+    if (member.isServing() && member.report().isEmpty())
       reasons.add(member.id() + " has not reported its state in time. Repeat this check.");
 
     if (hints.number() > 0)

@@ -139,7 +139,7 @@ class ExplanationTest {
   }
 
   private static DigestRead digested(NodeId from) {
-    return new DigestRead(1, from, DigestRead.of(CART, MILK));
+    return new DigestRead(1, from, DigestRead.of(CART, MILK), 0);
   }
 
   @Test
@@ -356,8 +356,6 @@ class ExplanationTest {
             Map.of(),
             Map.of(ANN, hints.ref(), DAN, hints.ref()),
             Map.of(BOB, others.ref()),
-            Set.of(),
-            false,
             kit.<VnodeProtocol.Reply>createTestProbe().ref(),
             kit.system().ignoreRef(),
             kit.<CoordinationProtocol.WriteAnswered>createTestProbe().ref()),

@@ -274,8 +274,7 @@ class ReadOfBatchTest implements RequestHost {
             TIMEOUT,
             () -> false),
         Reach.of(reachable),
-        new ActorTransport(
-            vnodes, Map.of(), Map.of(), Map.of(), Set.of(), false, replies, replies, answers),
+        new ActorTransport(vnodes, Map.of(), Map.of(), Map.of(), replies, replies, answers),
         new PeerByteBudget(1 << 20, () -> 0),
         new NodeStats(0),
         lateness,

@@ -60,7 +60,6 @@ class IncrementRoundTest {
     assertThat(step.effects()).containsExactly(new Reply(refused));
     assertThat(refused.why().mayBeApplied()).isTrue();
     assertThat(refused.why().cause()).contains(FailedRequests.Cause.DISK);
-    assertThat(new Reply(refused.forEarlierVersion())).isEqualTo(UNKNOWN);
   }
 
   @Test

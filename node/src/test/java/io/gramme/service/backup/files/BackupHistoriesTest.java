@@ -175,7 +175,7 @@ class BackupHistoriesTest {
   private static BackupManifest manifest(
       String node, long takenMillis, Optional<Long> run, Optional<BackupHistory> history) {
     return new BackupManifest(
-        BackupManifest.FORMAT,
+        5,
         new BackupManifest.Origin(new NodeId(node), "1".repeat(16), 1, 1, false),
         new BackupManifest.RingInfo(1, 8, GRACE),
         takenMillis,

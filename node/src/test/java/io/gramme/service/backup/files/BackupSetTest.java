@@ -274,13 +274,15 @@ class BackupSetTest {
     BackupJournal before = BackupJournal.read(scratch.resolve(node));
     Path root = scratch.resolve("restored");
 
-    new BackupRestore(manifest, root, BackupRestore.Extent.WHOLE_RING, false)
-        .restore(random::nextLong, Instant.now(), bytes -> {});
+    BucketCatalog catalog =
+        new BackupRestore(manifest, root, BackupRestore.Extent.WHOLE_RING, false)
+            .restore(random::nextLong, Instant.now(), bytes -> {});
 
     BackupJournal after = BackupJournal.read(root);
     assertThat(after.state().identity().excludes(before.state().identity())).isTrue();
     assertThat(after.state().ring()).isEqualTo(before.state().ring());
     assertThat(after.changes()).hasSameSizeAs(before.changes());
+    assertThat(catalog.encoded()).hasSameSizeAs(before.changes());
     int ringEvents = new JournalEvents(root).fold("ring", 0, (count, event) -> count + 1);
     assertThat(ringEvents).isOne();
   }

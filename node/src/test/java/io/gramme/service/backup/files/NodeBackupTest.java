@@ -12,7 +12,6 @@ import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.causality.VersionVector;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Durability;
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.LogPage;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
@@ -348,7 +347,7 @@ class NodeBackupTest {
       throws IOException {
     BackupManifest backup =
         new BackupManifest(
-            Feature.CHANGE_FEEDS.format(),
+            4,
             new BackupManifest.Origin(new NodeId("ann"), "0".repeat(16), 1, 1, false),
             new RingInfo(3, 64, 0, FilledReplicas.UNKNOWN, isConsistent),
             1,
@@ -366,7 +365,7 @@ class NodeBackupTest {
     String text = Files.readString(manifest);
     assertRefused(manifest, text.replace("taken=1", "taken=2"), "checksum");
     assertRefused(manifest, text.substring(0, text.length() / 2), "cut short");
-    assertRefused(manifest, text.replace("format=1", "format=9"), "format 9");
+    assertRefused(manifest, text.replace("format=5", "format=9"), "format 9");
     assertRefused(manifest, "{}", "no format");
     assertRefused(manifest, "", "no format");
   }

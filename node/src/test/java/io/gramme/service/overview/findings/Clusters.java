@@ -10,6 +10,7 @@ import io.gramme.service.overview.findings.BucketFacts.WithoutEffect;
 import io.gramme.service.overview.findings.ClusterState.Staged;
 import io.gramme.service.overview.findings.FailingRequests.Affected;
 import io.gramme.service.overview.findings.MemberState.Condition;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,6 +88,9 @@ final class Clusters {
 
   static MemberState member(
       String id, Condition condition, long hintsWaiting, Map<String, Object> report) {
+    // An empty report is that of a member that has not responded.
+    Map<String, Object> fields = new HashMap<>(report);
+    fields.putIfAbsent("ready", true);
     return new MemberState(
         id,
         id + ".example:8098",
@@ -95,7 +99,7 @@ final class Clusters {
         condition == Condition.UP ? 0 : NOW - 5_000,
         "",
         hintsWaiting,
-        Reports.of(report),
+        Reports.of(fields),
         Installation.DEFAULT,
         "");
   }

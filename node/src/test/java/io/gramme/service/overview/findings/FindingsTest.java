@@ -475,9 +475,10 @@ class FindingsTest {
   }
 
   @Test
-  void releasedMemberHasEarlierVersion() {
-    assertThat(only(cluster(WHOLE, withVersion("ann", "0.2.0"), withVersion("bob", ""))).text())
-        .isEqualTo("The members run different versions: 0.2.0 and an earlier one.");
+  void namesDifferentVersions() {
+    assertThat(
+            only(cluster(WHOLE, withVersion("ann", "0.7.0"), withVersion("bob", "0.6.0"))).text())
+        .isEqualTo("The members run different versions: 0.6.0 and 0.7.0.");
   }
 
   private static MemberState withVersion(String id, String version) {
