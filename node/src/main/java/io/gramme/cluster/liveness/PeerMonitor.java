@@ -1,11 +1,8 @@
 package io.gramme.cluster.liveness;
 
-import io.gramme.core.machine.Step;
 import io.gramme.core.model.BuildVersion;
 import io.gramme.core.model.NodeId;
-import io.gramme.core.ring.RingIdentity;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
@@ -41,10 +37,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Determines which peers are reachable, and their addresses. It probes the other members of the
- * ring over HTTP, and joins and watches the Pekko cluster.
+ * ring over HTTP, and watches the Pekko cluster. The answers also drive its {@link ClusterJoin}.
  */
-public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
-    implements Bootstrap.Shell {
+public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command> {
 
   public sealed interface Command {}
 
@@ -112,15 +107,14 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerMonitor.class);
 
-  /** The first round announces this node. The second receives answers that include it. */
-  private static final int ROUNDS_BEFORE_READY = 2;
-
   private final Dependencies dependencies;
   private final PekkoCluster cluster;
   private final NodeRefs<Command> monitors;
   private final DiskCheck disk;
   private final ProbePace pace;
-  private Bootstrap bootstrap;
+  private final Prober prober;
+  private final ClusterJoin join;
+  private final Readiness readiness = new Readiness(this::awaited);
   private PeerTable peerTable = PeerTable.NONE;
   private final Suspicions suspicions = new Suspicions();
   private final Quarantines quarantines = new Quarantines();
@@ -137,9 +131,6 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
   private boolean isPublishing;
 
   private int turn;
-  private int rounds;
-  private ClusterWait clusterWait = ClusterWait.NONE;
-  private boolean isReady;
 
   public static Behavior<Command> create(Dependencies dependencies) {
     return Behaviors.setup(
@@ -156,7 +147,13 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
     this.monitors = NodeRefs.ofPeers(context.getSelf().path().name(), context.getSystem());
     this.disk = new DiskCheck(dependencies.bootstrapSelf().self(), dependencies.disk());
     this.pace = new ProbePace(dependencies.probeEvery());
-    this.bootstrap = Bootstrap.outside(dependencies.bootstrapSelf());
+    this.prober = new Prober(dependencies.bootstrapSelf().self(), dependencies.probe());
+    this.join =
+        new ClusterJoin(
+            dependencies.bootstrapSelf(),
+            cluster,
+            quarantines,
+            dependencies.listener()::restartActorSystem);
     ActorRef<ClusterEvent.MemberEvent> events =
         context.messageAdapter(ClusterEvent.MemberEvent.class, MemberChanged::new);
     Cluster.get(context.getSystem())
@@ -200,37 +197,13 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
     Function<PeerAddresses.Entry, ClusterReport> reports = cluster.reports();
     Map<NodeId, String> due = peerTable.nodesToProbe(turn++, cluster.isMember(), reports, now());
     Map<NodeId, String> nodes =
-        pace.beginsFullRound(now())
-            ? due
-            : peerTable.withoutWell(due, bootstrap.clusterId(), reports);
-    List<CompletableFuture<Optional<Probed>>> probes = new ArrayList<>();
-    nodes.forEach((node, http) -> probes.add(probe(node, http)));
-    CompletionStage<List<Probed>> all =
-        CompletableFuture.allOf(probes.toArray(CompletableFuture[]::new))
-            .handle(
-                (done, failure) ->
-                    probes.stream()
-                        .filter(one -> !one.isCompletedExceptionally())
-                        .flatMap(one -> one.join().stream())
-                        .toList());
+        pace.beginsFullRound(now()) ? due : peerTable.withoutWell(due, join.clusterId(), reports);
     getContext()
         .pipeToSelf(
-            all,
+            prober.all(nodes, peerTable.endpoints().identity()),
             (answers, failure) ->
                 new ProbesAnswered(nodes.keySet(), failure == null ? answers : List.of()));
     return this;
-  }
-
-  private CompletableFuture<Optional<Probed>> probe(NodeId node, String http) {
-    RingIdentity ring = peerTable.endpoints().identity();
-    return dependencies
-        .probe()
-        .probe(
-            http,
-            dependencies.bootstrapSelf().self(),
-            answer -> answer.id().equals(node) && !ring.excludes(answer.ring()))
-        .thenApply(answer -> answer.map(it -> new Probed(node, http, it)))
-        .toCompletableFuture();
   }
 
   private boolean hasCurrentData(Probed probed) {
@@ -256,20 +229,20 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
             cluster.size(),
             cluster.address(),
             now());
-    apply(bootstrap.onProbes(results));
-    quarantines.running(results.answers(), cluster::contains).ifPresent(this::endQuarantine);
+    join.onProbes(results);
     publish();
     reachNodesWithoutRing(answers);
-    checkReady(results);
+    if (readiness.onProbes(results, join.state(), peerTable.endpoints(), published))
+      dependencies.listener().nodeIsReady();
     Duration pause = pace.pauseAfter(stateAfter(results), ThreadLocalRandom.current().nextDouble());
     getContext().scheduleOnce(pause, getContext().getSelf(), new ProbesDue());
     return this;
   }
 
   private ProbePace.State stateAfter(Bootstrap.ProbeResults results) {
-    if (!isReady) return ProbePace.State.JOINING;
-    if (results.isWhole(bootstrap.clusterId())) return ProbePace.State.WHOLE;
-    return bootstrap instanceof Bootstrap.Inside
+    if (!readiness.isReady()) return ProbePace.State.JOINING;
+    if (results.isWhole(join.clusterId())) return ProbePace.State.WHOLE;
+    return join.state() instanceof Bootstrap.Inside
         ? ProbePace.State.SEARCHING
         : ProbePace.State.JOINING;
   }
@@ -282,18 +255,6 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
     for (Probed probed : answers)
       if (probed.answer().ringEpoch() == 0)
         published.peer(probed.node()).map(Peers.Peer::address).ifPresent(monitors::shakeHands);
-  }
-
-  /** A node with reachable peers is ready after one of them has accepted it. */
-  private void checkReady(Bootstrap.ProbeResults results) {
-    PeerEndpoints known = peerTable.endpoints();
-    if (known.epoch() == 0 || isReady) return;
-    boolean isAccepted = known.mayJoin() || published.reachable().isEmpty();
-    clusterWait = clusterWait.onProbes(results, bootstrap);
-    if (++rounds < ROUNDS_BEFORE_READY || !isAccepted) return;
-    if (!clusterWait.isOver(results, bootstrap, awaited())) return;
-    isReady = true;
-    dependencies.listener().nodeIsReady();
   }
 
   /** A member of a new ring can receive it by gossip, which does not say that it is new. */
@@ -309,11 +270,11 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
   private Behavior<Command> onProbeReceived(ProbeReceived message) {
     NodeId asker = message.asker();
     Optional<String> endpoint =
-        peerTable.endpointToProbeBack(asker, bootstrap.clusterId(), cluster.reports(), now());
+        peerTable.endpointToProbeBack(asker, join.clusterId(), cluster.reports(), now());
     if (endpoint.isEmpty() || !probedAskers.add(asker)) return this;
     getContext()
         .pipeToSelf(
-            probe(asker, endpoint.get()),
+            prober.one(asker, endpoint.get(), peerTable.endpoints().identity()),
             (answer, failure) ->
                 new AskerProbed(asker, failure == null ? answer : Optional.empty()));
     return this;
@@ -334,7 +295,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
   private Behavior<Command> onPublishDue(PublishDue message) {
     dependencies.clock().onTick();
     isPublishing = false;
-    cluster.spreadChange(isReady, now());
+    cluster.spreadChange(readiness.isReady(), now());
     publish();
     checkSuspects();
     return this;
@@ -356,12 +317,6 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
   private Behavior<Command> onSystemQuarantined(SystemQuarantined message) {
     quarantines.add(message.address(), message.uid());
     return this;
-  }
-
-  private void endQuarantine(ProbeAnswer peer) {
-    LOG.warn(
-        "Pekko has quarantined node {}, which still runs. Restarting the actor system", peer.id());
-    dependencies.listener().restartActorSystem();
   }
 
   private Behavior<Command> onMemberChanged(MemberChanged message) {
@@ -437,7 +392,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
         dependencies.bootstrapSelf().self(),
         dependencies.descriptor().startCount(),
         cluster.address(),
-        cluster.isMember() ? bootstrap.clusterId() : "",
+        cluster.isMember() ? join.clusterId() : "",
         cluster.size(),
         dependencies.descriptor().http(),
         dependencies.descriptor().directoryId(),
@@ -456,28 +411,5 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
     boolean isChanged = !next.lastAnswers().equals(peerTable.lastAnswers());
     peerTable = next;
     if (isChanged) dependencies.listener().answersChanged(peerTable.lastAnswers());
-  }
-
-  private void apply(Step<Bootstrap, Bootstrap.Effect> step) {
-    bootstrap = step.next();
-    for (Bootstrap.Effect effect : step.effects()) effect.performOn(this);
-  }
-
-  @Override
-  public void join(List<String> addresses) {
-    cluster.join(addresses);
-  }
-
-  @Override
-  public void createCluster() {
-    cluster.create();
-  }
-
-  @Override
-  public void restartActorSystem() {
-    LOG.warn(
-        "Restarting the actor system to join the largest Pekko cluster of this ring: this node"
-            + " is in another cluster, or an earlier start still has its address");
-    dependencies.listener().restartActorSystem();
   }
 }
