@@ -133,7 +133,7 @@ final class ActorFactory {
             settings.limits().objectBytes(),
             new StateLimits(settings.limits().stateBytes(), settings.limits().pendingRemoves()));
     verified =
-        dependencies.directory().pendingRepairs().isEmpty()
+        dependencies.directory().repairs().pending().isEmpty()
             ? VerifiedReplicas.allVerified()
             : VerifiedReplicas.noneVerified();
     votingGate = new VotingGate(dependencies.view(), System::nanoTime);
@@ -410,7 +410,7 @@ final class ActorFactory {
             vnodes,
             admission,
             verified,
-            new AntiEntropy.RepairLog(directory::pendingRepairs, directory::completeRepair),
+            new AntiEntropy.RepairLog(directory.repairs()::pending, directory.repairs()::complete),
             new FilledReplicasFile(dependencies.settings().dataDirectory()),
             lateRecords,
             dependencies.settings().repair().antiEntropy(),

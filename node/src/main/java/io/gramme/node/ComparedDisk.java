@@ -50,12 +50,12 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
 
   @Override
   public ReapMark mark() {
-    return directory.reapMark();
+    return directory.reaping().mark();
   }
 
   @Override
   public boolean isEmptied() {
-    return directory.isEmptied();
+    return directory.repairs().isEmptied();
   }
 
   @Override
@@ -65,7 +65,7 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
 
   @Override
   public boolean isCurrentByTime() {
-    return directory.isCurrentByTime(view.nowMillis());
+    return directory.reaping().isCurrentAt(view.nowMillis());
   }
 
   @Override
@@ -84,7 +84,7 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
   }
 
   private boolean isRestored() {
-    return directory.isRestored() || view.state().identity().isOpen();
+    return directory.repairs().isRestored() || view.state().identity().isOpen();
   }
 
   @Override
@@ -148,7 +148,7 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
   @Override
   public Optional<ReapMark> store(ReapMark higher) {
     try {
-      return Optional.of(directory.storeReapMark(higher));
+      return Optional.of(directory.reaping().store(higher));
     } catch (StorageFailedException e) {
       LOG.warn("Cannot store the reap mark: {}", e.getMessage());
       return Optional.empty();
@@ -162,7 +162,7 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
    */
   void checkStart(long knownStart, long knownMark) {
     try {
-      if (isCopied || !directory.repairIfCopied(knownStart, knownMark)) return;
+      if (isCopied || !directory.copies().repairIfCopied(knownStart, knownMark)) return;
       isCopied = true;
       hints.onHintsCopied();
       restart.run();
@@ -178,7 +178,7 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
    */
   void exceedStart(long knownStart) {
     try {
-      if (isCopied || !view.arePortsOpen() || !directory.exceedStart(knownStart)) return;
+      if (isCopied || !view.arePortsOpen() || !directory.copies().exceedStart(knownStart)) return;
       isCopied = true;
       hints.onHintsCopied();
       restart.run();

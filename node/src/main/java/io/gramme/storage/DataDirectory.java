@@ -3,7 +3,6 @@ package io.gramme.storage;
 import io.gramme.core.model.LogPosition;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Partitions;
-import io.gramme.core.model.ReapMark;
 import io.gramme.storage.commit.GroupCommit;
 import io.gramme.storage.commit.LogSync;
 import io.gramme.storage.commit.SpaceGuard;
@@ -33,10 +32,8 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -113,6 +110,7 @@ public final class DataDirectory implements AutoCloseable {
             root,
             databaseFolder(),
             new DirectoryState.Start(naming, firstStart, isLasting, dependencies.boot()),
+            keptData,
             dependencies.randomness());
     // Every counted start must be recorded, also one that fails.
     Sweep sweep = new Sweep(root, previousStart(), startCount());
@@ -121,7 +119,7 @@ public final class DataDirectory implements AutoCloseable {
     this.kind = opened.kind();
     this.damageSetAside = opened.damaged();
     state.onOpened();
-    keptData.onRepairs(!pendingRepairs().isEmpty());
+    keptData.onRepairs(!repairs().pending().isEmpty());
     this.engine =
         new FailureMarkingEngine(dependencies.engines().apply(opened.engine()), state.validity());
     this.space =
@@ -260,34 +258,9 @@ public final class DataDirectory implements AutoCloseable {
     return state.previousStart();
   }
 
-  /**
-   * Compares the start count and the sync mark that a peer stores with those of this directory. If
-   * another process has used the original of this directory since, a full repair is pending from
-   * now on.
-   *
-   * @return whether the directory is such a copy; then the node restarts
-   */
-  public boolean repairIfCopied(long knownStart, long knownMark) {
-    return state.repairIfCopied(knownStart, knownMark);
-  }
-
-  /**
-   * Makes the count of the next start exceed one that the ring knows, and requests a full repair.
-   *
-   * @return whether that is possible; then the node restarts
-   */
-  public boolean exceedStart(long knownStart) {
-    return state.exceedStart(knownStart);
-  }
-
-  /** See {@link LostDataFile#millis}. */
-  public long lostDataMillis() {
-    return state.lostDataMillis();
-  }
-
-  /** See {@link LostDataFile#refilledMillis}. */
-  public long refilledMillis() {
-    return state.refilledMillis();
+  /** The comparison with what peers store about this node. */
+  public CopyCheck copies() {
+    return state.copies();
   }
 
   public SyncMarks syncMarks() {
@@ -327,67 +300,18 @@ public final class DataDirectory implements AutoCloseable {
     return damageSetAside;
   }
 
-  /**
-   * The starts that require a full repair, oldest first. Such a start found a new directory,
-   * damage, or a restart of the machine without a clean stop. Until {@link #completeRepair} is
-   * called, this node may lack records that its peers store.
-   */
-  public List<Integer> pendingRepairs() {
-    return List.copyOf(repairReasons().keySet());
-  }
-
-  /** The reasons of {@link #pendingRepairs}, as text for operators. */
-  public SortedMap<Integer, String> repairReasons() {
-    return state.repairReasons();
-  }
-
-  /**
-   * Removes a pending repair, after every replica of this node was compared with its peers in full.
-   */
-  public void completeRepair(int startCount) {
-    state.completeRepair(startCount);
-    keptData.onRepairs(!pendingRepairs().isEmpty());
-  }
-
-  /** Whether the directory started empty, and no full repair has completed since. */
-  public boolean isEmptied() {
-    return state.isEmptied();
+  /** The full repairs that this directory needs. */
+  public FullRepairs repairs() {
+    return state.repairs();
   }
 
   /** How far this directory has followed the reaping of its ring. */
-  public ReapMark reapMark() {
-    return state.reapMark().mark();
-  }
-
-  /** The time of the last reaping that it has followed, in milliseconds since 1970, or 0. */
-  public long reapedMillis() {
-    return state.reapMark().changedMillis();
-  }
-
-  /** Whether it comes from a backup, and no full repair has completed since. */
-  public boolean isRestored() {
-    return state.isRestored();
-  }
-
-  /**
-   * Whether it comes from a backup without a reap mark, which is younger than any reaped delete.
-   */
-  public boolean isCurrentByTime(long nowMillis) {
-    return state.reapMark().isCurrentAt(nowMillis);
+  public ReapMarkFile reaping() {
+    return state.reapMark();
   }
 
   public KeptData keptData() {
     return keptData;
-  }
-
-  /**
-   * Stores the higher numbers of both marks, synced.
-   *
-   * @return the stored mark
-   * @throws StorageFailedException if the mark cannot be written
-   */
-  public ReapMark storeReapMark(ReapMark higher) {
-    return state.storeReapMark(higher);
   }
 
   /**

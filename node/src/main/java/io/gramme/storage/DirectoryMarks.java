@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The small files that state the guarantees of a data directory. {@link #apply} voids them.
  *
- * <p>The caller orders all calls that write the identity or a repair. The others can come from any
- * thread, so the writer of the database never waits for those.
+ * <p>The caller orders all calls that write the identity or a repair, by the lock of this object.
+ * The others can come from any thread, so the writer of the database never waits for those.
  */
 public final class DirectoryMarks {
 

@@ -74,12 +74,12 @@ public final class LostDataFile {
   }
 
   /** The time of {@link #onRepaired} in milliseconds since 1970, or 0. It reads the disk. */
-  long refilledMillis() {
+  public long refilledMillis() {
     return refilled.path().toFile().lastModified();
   }
 
   /** The time of the last loss in milliseconds since 1970, or 0. It reads the disk. */
-  long millis() {
+  public long millis() {
     return file.path().toFile().lastModified();
   }
 }

@@ -2,6 +2,7 @@ package io.gramme.storage;
 
 import io.gramme.core.model.ReapMark;
 import io.gramme.storage.files.DurableFile;
+import io.gramme.storage.files.StorageFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
@@ -63,18 +64,18 @@ public final class ReapMarkFile {
   /**
    * Whether the time stands in for the mark, and shows that the directory lacks no reaped delete.
    */
-  boolean isCurrentAt(long nowMillis) {
+  public boolean isCurrentAt(long nowMillis) {
     return nowMillis <= currentUntilMillis;
   }
 
   /**
    * The time at which the mark last rose, in milliseconds since 1970; 0 before the first reaping.
    */
-  long changedMillis() {
+  public long changedMillis() {
     return mark.agreed() == 0 ? 0 : file.path().toFile().lastModified();
   }
 
-  ReapMark mark() {
+  public ReapMark mark() {
     return mark;
   }
 
@@ -82,10 +83,15 @@ public final class ReapMarkFile {
    * Stores the higher numbers of both marks, synced.
    *
    * @return the stored mark
+   * @throws StorageFailedException if the mark cannot be written
    */
-  synchronized ReapMark store(ReapMark higher) throws IOException {
+  public synchronized ReapMark store(ReapMark higher) {
     ReapMark merged = mark.merge(higher);
-    if (!merged.equals(mark)) replace(merged);
+    try {
+      if (!merged.equals(mark)) replace(merged);
+    } catch (IOException e) {
+      throw new StorageFailedException("writing " + file.path() + ": " + e.getMessage(), e);
+    }
     return merged;
   }
 

@@ -187,7 +187,7 @@ class CrashTest {
   private DataDirectory openChecked() {
     DataDirectory directory = CrashWriter.open(data, choice());
     try {
-      assertThat(directory.repairReasons()).as("only that of the new directory").hasSize(1);
+      assertThat(directory.repairs().reasons()).as("only that of the new directory").hasSize(1);
       assertThat(directory.damageSetAside()).isFalse();
       if (directory.past() != Database.Past.CLEAN)
         assertThat(killedIncarnations).doesNotContain(directory.incarnation());

@@ -88,15 +88,15 @@ class DataDirectoryTest {
   @Test
   void requiresRepairWhenDirectoryIsNew() throws IOException {
     DataDirectory first = reopened(SETTINGS);
-    assertThat(first.pendingRepairs()).containsExactly(1);
-    assertThat(first.repairReasons().get(1)).contains("is new");
+    assertThat(first.repairs().pending()).containsExactly(1);
+    assertThat(first.repairs().reasons().get(1)).contains("is new");
     assertThat(first.damageSetAside()).isFalse();
-    assertThat(reopened(SETTINGS).pendingRepairs()).containsExactly(1);
-    for (DataDirectory each : opened) if (each.startCount() == 2) each.completeRepair(1);
-    assertThat(reopened(SETTINGS).pendingRepairs()).isEmpty();
+    assertThat(reopened(SETTINGS).repairs().pending()).containsExactly(1);
+    for (DataDirectory each : opened) if (each.startCount() == 2) each.repairs().complete(1);
+    assertThat(reopened(SETTINGS).repairs().pending()).isEmpty();
     opened.forEach(DataDirectory::close);
     new DurableFolder(data).delete();
-    assertThat(reopened(SETTINGS).pendingRepairs()).containsExactly(1);
+    assertThat(reopened(SETTINGS).repairs().pending()).containsExactly(1);
   }
 
   @Test
@@ -134,7 +134,7 @@ class DataDirectoryTest {
     Path copy = scratch.copyOf(data, "copy");
     try (DataDirectory original = startedAt(200, data);
         DataDirectory copied = startedAt(201, copy)) {
-      assertThat(copied.repairIfCopied(original.startCount(), 0)).isTrue();
+      assertThat(copied.copies().repairIfCopied(original.startCount(), 0)).isTrue();
     }
   }
 
@@ -145,15 +145,15 @@ class DataDirectoryTest {
     int since;
     try (DataDirectory original = startedAt(200, data)) {
       since = original.startCount();
-      assertThat(original.repairIfCopied(100, 0)).isFalse();
-      assertThat(original.repairIfCopied(since, 0)).isFalse();
+      assertThat(original.copies().repairIfCopied(100, 0)).isFalse();
+      assertThat(original.copies().repairIfCopied(since, 0)).isFalse();
     }
     try (DataDirectory copied = startedAt(300, copy)) {
       long incarnation = copied.incarnation();
       assertThat(copied.portOffset()).as("the next port").isEqualTo(101 % 16);
-      assertThat(copied.repairIfCopied(since, 0)).isTrue();
+      assertThat(copied.copies().repairIfCopied(since, 0)).isTrue();
       assertThat(copied.incarnation()).isNotEqualTo(incarnation);
-      assertThat(copied.repairReasons().get(copied.startCount())).contains("start " + since);
+      assertThat(copied.repairs().reasons().get(copied.startCount())).contains("start " + since);
     }
   }
 
@@ -166,18 +166,18 @@ class DataDirectoryTest {
       copy = scratch.copyOf(data, "copy");
       original.syncMarks().raise();
       known = original.syncMarks().own();
-      assertThat(original.repairIfCopied(0, known)).as("a mark of this start").isFalse();
+      assertThat(original.copies().repairIfCopied(0, known)).as("a mark of this start").isFalse();
     }
     try (DataDirectory original = startedAt(200, data)) {
-      assertThat(original.repairIfCopied(100, known)).isFalse();
+      assertThat(original.copies().repairIfCopied(100, known)).isFalse();
     }
     // This start meets no peer.
     startedAt(200, copy).close();
     try (DataDirectory snapshot = startedAt(300, copy)) {
-      assertThat(snapshot.repairIfCopied(100, known)).isTrue();
+      assertThat(snapshot.copies().repairIfCopied(100, known)).isTrue();
     }
     try (DataDirectory restarted = startedAt(400, copy)) {
-      assertThat(restarted.repairIfCopied(100, known + 1)).isFalse();
+      assertThat(restarted.copies().repairIfCopied(100, known + 1)).isFalse();
     }
   }
 
@@ -191,21 +191,21 @@ class DataDirectoryTest {
     }
     try (DataDirectory copied = startedAt(300, copy)) {
       assertThat(copied.portOffset()).as("the next port").isEqualTo(1);
-      assertThat(copied.repairIfCopied(since, 0)).isTrue();
+      assertThat(copied.copies().repairIfCopied(since, 0)).isTrue();
     }
   }
 
   @Test
   void newDirectoryExceedsKnownStartAndStaysEmptied() {
     try (DataDirectory first = startedAt(100, data)) {
-      assertThat(first.exceedStart(Integer.MAX_VALUE)).isFalse();
-      assertThat(first.exceedStart(9_000)).isTrue();
+      assertThat(first.copies().exceedStart(Integer.MAX_VALUE)).isFalse();
+      assertThat(first.copies().exceedStart(9_000)).isTrue();
     }
     try (DataDirectory second = startedAt(101, data)) {
       assertThat(second.startCount()).isBetween(9_001, 9_016);
-      assertThat(second.isEmptied()).isTrue();
-      assertThat(second.repairIfCopied(9_000, 0)).as("a further restart").isFalse();
-      assertThat(second.lostDataMillis()).isPositive();
+      assertThat(second.repairs().isEmptied()).isTrue();
+      assertThat(second.copies().repairIfCopied(9_000, 0)).as("a further restart").isFalse();
+      assertThat(second.repairs().lostData().millis()).isPositive();
     }
     assertThat(data.resolve("known-start")).doesNotExist();
   }
@@ -215,13 +215,13 @@ class DataDirectoryTest {
     startedAt(100, data).close();
     int known;
     try (DataDirectory refused = startedAt(101, data)) {
-      refused.completeRepair(100);
+      refused.repairs().complete(100);
       known = refused.startCount();
-      refused.exceedStart(known);
+      refused.copies().exceedStart(known);
     }
     try (DataDirectory restarted = startedAt(102, data)) {
-      assertThat(restarted.repairIfCopied(known, 0)).as("a further restart").isFalse();
-      assertThat(restarted.lostDataMillis()).isPositive();
+      assertThat(restarted.copies().repairIfCopied(known, 0)).as("a further restart").isFalse();
+      assertThat(restarted.repairs().lostData().millis()).isPositive();
     }
   }
 
@@ -229,13 +229,13 @@ class DataDirectoryTest {
   void copyThatExceedsKnownStartContinuesNoDot() {
     long incarnation;
     try (DataDirectory copy = startedAt(100, data)) {
-      copy.completeRepair(100);
+      copy.repairs().complete(100);
       incarnation = copy.incarnation();
-      copy.exceedStart(9_000);
+      copy.copies().exceedStart(9_000);
     }
     try (DataDirectory restarted = startedAt(101, data)) {
       assertThat(restarted.incarnation()).isNotEqualTo(incarnation);
-      assertThat(restarted.pendingRepairs()).containsExactly(100);
+      assertThat(restarted.repairs().pending()).containsExactly(100);
     }
   }
 
@@ -286,8 +286,8 @@ class DataDirectoryTest {
     assertThat(second.incarnation()).isNotEqualTo(first.incarnation());
     assertThat(second.store(1).get(CART)).isEqualTo(LocalRecord.NONE);
     assertThat(second.damageSetAside()).isFalse();
-    assertThat(second.pendingRepairs()).containsExactly(1, 2);
-    assertThat(second.repairReasons().get(2)).contains("memory");
+    assertThat(second.repairs().pending()).containsExactly(1, 2);
+    assertThat(second.repairs().reasons().get(2)).contains("memory");
   }
 
   @Test
@@ -310,10 +310,10 @@ class DataDirectoryTest {
   void marksDirectorySuspectWhenEngineReportsDamage() throws IOException {
     FailingEngine.Switch broken = new FailingEngine.Switch();
     DataDirectory first = openBreakable(broken);
-    first.completeRepair(1);
+    first.repairs().complete(1);
     broken.fail(new StoreDamagedException("Corruption: bad block"));
     assertThat(put(first, 1, Durability.OS)).isEqualTo("FAILED");
-    assertThat(first.pendingRepairs()).containsExactly(1);
+    assertThat(first.repairs().pending()).containsExactly(1);
     first.close();
     assertThat(Identity.readFrom(new DurableFile(data.resolve("identity"))).suspect()).isTrue();
   }

@@ -26,14 +26,14 @@ class FailedLogSyncTest {
   @EnumSource(names = {"ROCKSDB", "LEVELDB_JNI", "LEVELDB_JAVA"})
   void replacesLogRequestsRepairAndResumes(EngineChoice engine) throws IOException {
     try (DataDirectory directory = open(engine)) {
-      directory.completeRepair(1);
+      directory.repairs().complete(1);
       assertThat(put(directory, 0, Durability.SYNC)).isEqualTo(Answer.STORED);
       Path log = Scratch.newest(db, FolderInspection.LOGS);
       // The engine keeps writing to its open log, which the periodic sync does not find.
       Files.move(db, data.resolve("away"));
       Files.createFile(db);
       assertThat(put(directory, 1, Durability.OS)).isEqualTo(Answer.STORED);
-      await().until(() -> !directory.pendingRepairs().isEmpty());
+      await().until(() -> !directory.repairs().pending().isEmpty());
       Files.delete(db);
       Files.move(data.resolve("away"), db);
 

@@ -122,7 +122,7 @@ class LossTest {
     convertDamagedLog();
     restart();
     assertThat(store().get(Cart.key(2))).isEqualTo(LocalRecord.NONE);
-    assertThat(directory.pendingRepairs()).isNotEmpty();
+    assertThat(directory.repairs().pending()).isNotEmpty();
   }
 
   @Test
@@ -214,7 +214,8 @@ class LossTest {
       case DAMAGED_ENTRY -> this::readDamagedEntry;
       case REMOVED_ENTRY -> this::removeDamagedEntry;
       case INCOMPLETE_CHANGE_LOG -> this::findDamagedLabelOfChangeLog;
-      case OLDER_COPY -> () -> assertThat(directory.repairIfCopied(START_STEP / 2, 0)).isTrue();
+      case OLDER_COPY ->
+          () -> assertThat(directory.copies().repairIfCopied(START_STEP / 2, 0)).isTrue();
       case HINTS_OF_OLDER_COPY -> directory::onHintsCopied;
       case OUTDATED_DATA -> this::requestSetAside;
       case DAMAGE_IN_CONVERSION -> this::convertDamagedLog;
@@ -234,7 +235,7 @@ class LossTest {
   }
 
   private void repairAndEnrol() {
-    directory.pendingRepairs().forEach(directory::completeRepair);
+    directory.repairs().pending().forEach(directory.repairs()::complete);
     permit = directory.permit().grant();
     incarnation = directory.incarnation();
   }
@@ -243,7 +244,7 @@ class LossTest {
     Set<Guarantee> voided = EnumSet.noneOf(Guarantee.class);
     if (directory.incarnation() != incarnation) voided.add(INCARNATION);
     if (directory.permit().id() != permit) voided.add(PERMIT);
-    if (!directory.pendingRepairs().isEmpty()) voided.add(VERIFICATION);
+    if (!directory.repairs().pending().isEmpty()) voided.add(VERIFICATION);
     return voided;
   }
 

@@ -35,7 +35,7 @@ class OutdatedDataTest {
     DataDirectory before = filled();
     Files.createDirectories(data.resolve("hints/db"));
     Files.createDirectories(data.resolve("journal"));
-    before.storeReapMark(new ReapMark(4, 4));
+    before.reaping().store(new ReapMark(4, 4));
     before.requestSetAside("reap mark 4, agreed 7");
     before.close();
 
@@ -45,18 +45,18 @@ class OutdatedDataTest {
     assertThat(after.directoryId()).as("as after a new disk").isNotEqualTo(before.directoryId());
     assertThat(after.incarnation()).isNotEqualTo(before.incarnation());
     assertThat(after.startCount()).isEqualTo(LATER);
-    assertThat(after.reapMark()).isEqualTo(ReapMark.NEW);
-    assertThat(after.isEmptied()).isTrue();
+    assertThat(after.reaping().mark()).isEqualTo(ReapMark.NEW);
+    assertThat(after.repairs().isEmptied()).isTrue();
     assertThat(after.damageSetAside()).isFalse();
     Path aside = data.resolve("outdated-1");
-    assertThat(after.repairReasons()).containsOnlyKeys(LATER);
-    assertThat(after.repairReasons().get(LATER)).contains(aside.toString());
+    assertThat(after.repairs().reasons()).containsOnlyKeys(LATER);
+    assertThat(after.repairs().reasons().get(LATER)).contains(aside.toString());
     assertThat(aside.resolve("db")).isNotEmptyDirectory();
     assertThat(aside.resolve("hints/db")).exists();
     assertThat(data.resolve("hints")).doesNotExist();
     assertThat(data.resolve("journal")).exists();
-    after.completeRepair(LATER);
-    assertThat(after.isEmptied()).isFalse();
+    after.repairs().complete(LATER);
+    assertThat(after.repairs().isEmptied()).isFalse();
     after.close();
 
     try (DataDirectory again = open(LATER)) {
@@ -115,12 +115,12 @@ class OutdatedDataTest {
   @Test
   void keepsHighestReapMarkAfterRestart() {
     DataDirectory first = open(1);
-    assertThat(first.reapMark()).isEqualTo(ReapMark.NEW);
-    assertThat(first.storeReapMark(new ReapMark(5, 3))).isEqualTo(new ReapMark(5, 3));
-    assertThat(first.storeReapMark(new ReapMark(4, 4))).isEqualTo(new ReapMark(5, 4));
+    assertThat(first.reaping().mark()).isEqualTo(ReapMark.NEW);
+    assertThat(first.reaping().store(new ReapMark(5, 3))).isEqualTo(new ReapMark(5, 3));
+    assertThat(first.reaping().store(new ReapMark(4, 4))).isEqualTo(new ReapMark(5, 4));
     first.close();
     try (DataDirectory second = open(1)) {
-      assertThat(second.reapMark()).isEqualTo(new ReapMark(5, 4));
+      assertThat(second.reaping().mark()).isEqualTo(new ReapMark(5, 4));
     }
   }
 
@@ -130,9 +130,9 @@ class OutdatedDataTest {
     open(1).close();
     Files.delete(data.resolve("reap-mark"));
     try (DataDirectory upgraded = open(1)) {
-      assertThat(upgraded.reapMark()).isEqualTo(ReapMark.FIRST);
-      assertThat(upgraded.reapMark().isOlderThan(0)).isFalse();
-      assertThat(upgraded.reapMark().isOlderThan(2)).isTrue();
+      assertThat(upgraded.reaping().mark()).isEqualTo(ReapMark.FIRST);
+      assertThat(upgraded.reaping().mark().isOlderThan(0)).isFalse();
+      assertThat(upgraded.reaping().mark().isOlderThan(2)).isTrue();
     }
   }
 

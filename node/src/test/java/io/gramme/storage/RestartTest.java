@@ -44,8 +44,8 @@ class RestartTest {
   void requiresRepairWhenMachineRestartedAfterCrash(
       String before, String after, boolean needsRepair) {
     DataDirectory directory = reopened(crashed(before), after);
-    assertThat(directory.repairReasons().containsValue(RESTARTED)).isEqualTo(needsRepair);
-    assertThat(directory.pendingRepairs()).hasSize(needsRepair ? 1 : 0);
+    assertThat(directory.repairs().reasons().containsValue(RESTARTED)).isEqualTo(needsRepair);
+    assertThat(directory.repairs().pending()).hasSize(needsRepair ? 1 : 0);
     assertThat(directory.damageSetAside()).isFalse();
   }
 
@@ -53,21 +53,21 @@ class RestartTest {
   void requiresRepairAfterEachCrashWithoutBootId() {
     Path root = crashed("unknown");
     DataDirectory directory = reopened(root, "unknown");
-    assertThat(directory.repairReasons().values())
+    assertThat(directory.repairs().reasons().values())
         .singleElement()
         .asString()
         .contains("no boot id");
-    directory.completeRepair(2);
+    directory.repairs().complete(2);
     closeLast();
-    assertThat(reopened(root, "unknown").pendingRepairs()).isEmpty();
+    assertThat(reopened(root, "unknown").repairs().pending()).isEmpty();
   }
 
   @Test
   void requiresNoRepairAfterCleanClose() {
     Path root = scratch.at("data");
-    reopened(root, "monday").completeRepair(1);
+    reopened(root, "monday").repairs().complete(1);
     closeLast();
-    assertThat(reopened(root, "tuesday").pendingRepairs()).isEmpty();
+    assertThat(reopened(root, "tuesday").repairs().pending()).isEmpty();
   }
 
   @Test
@@ -76,10 +76,10 @@ class RestartTest {
     reopened(once, "tuesday");
     Path twice = scratch.copyOf(once, "twice");
     DataDirectory after = reopened(twice, "tuesday");
-    assertThat(after.repairReasons()).containsOnlyKeys(2).containsValue(RESTARTED);
-    after.completeRepair(2);
+    assertThat(after.repairs().reasons()).containsOnlyKeys(2).containsValue(RESTARTED);
+    after.repairs().complete(2);
     Path thrice = scratch.copyOf(twice, "thrice");
-    assertThat(reopened(thrice, "tuesday").pendingRepairs()).isEmpty();
+    assertThat(reopened(thrice, "tuesday").repairs().pending()).isEmpty();
   }
 
   @Test
@@ -92,8 +92,8 @@ class RestartTest {
     Files.writeString(file, body + String.format("checksum=%08x\n", crc.getValue()));
     assertThat(Identity.readFrom(new DurableFile(file)).boot()).isEqualTo(BootId.UNKNOWN);
     Path again = scratch.copyOf(root, "again");
-    assertThat(reopened(root, "unknown").pendingRepairs()).hasSize(1);
-    assertThat(reopened(again, "monday").repairReasons()).containsValue(RESTARTED);
+    assertThat(reopened(root, "unknown").repairs().pending()).hasSize(1);
+    assertThat(reopened(again, "monday").repairs().reasons()).containsValue(RESTARTED);
   }
 
   @Test
@@ -109,7 +109,7 @@ class RestartTest {
   /** A directory without pending repairs, after a crash. */
   private Path crashed(String boot) {
     Path root = scratch.at("data");
-    reopened(root, boot).completeRepair(1);
+    reopened(root, boot).repairs().complete(1);
     return scratch.copyOf(root, "crashed");
   }
 

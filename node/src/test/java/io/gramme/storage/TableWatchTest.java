@@ -58,7 +58,7 @@ class TableWatchTest {
     TableDamage.HALF.applyTo(table(kind));
     try (DataDirectory directory = open(kind)) {
       assertThat(directory.incarnation()).isNotEqualTo(before);
-      assertThat(directory.pendingRepairs()).containsExactly(3);
+      assertThat(directory.repairs().pending()).containsExactly(3);
     }
     try (DataDirectory directory = open(kind)) {
       Store store = directory.store(1);
@@ -198,7 +198,7 @@ class TableWatchTest {
     try (DataDirectory directory =
         TestDirectory.at(data, large).randomness(random::nextLong).open()) {
       for (int i = IN_TABLE; i < RECORDS; i++) put(directory.store(1), i);
-      directory.completeRepair(1);
+      directory.repairs().complete(1);
       return directory.incarnation();
     }
   }

@@ -58,7 +58,7 @@ final class StoppedMember implements AutoCloseable, WriteListener {
     this.root = root;
     this.records = open(root, id);
     this.hints = open(root.resolve("hints"), id);
-    records.pendingRepairs().forEach(records::completeRepair);
+    records.repairs().pending().forEach(records.repairs()::complete);
     new JournalCopy(journal).copyTo(root);
   }
 

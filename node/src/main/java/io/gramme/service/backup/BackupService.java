@@ -263,7 +263,7 @@ public final class BackupService implements Backups {
     // Read before the records, so that the backup claims no keys that arrive after its copy.
     AntiEntropyView repairs = view.antiEntropy();
     DataDirectory directory = backup.directory();
-    boolean isNew = directory.isEmptied() && directory.lostDataMillis() == 0;
+    boolean isNew = directory.repairs().isEmptied() && directory.repairs().lostData().millis() == 0;
     try {
       NodeBackup.Result result =
           backup.run(

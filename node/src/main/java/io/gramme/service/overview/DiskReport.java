@@ -74,8 +74,8 @@ public final class DiskReport {
    * it needs no time, so that a full disk appears soon. It can wait for the engine.
    */
   public void readFreeSpace(long bytes) {
-    lostDataMillis = directory.lostDataMillis();
-    long repairMillis = directory.refilledMillis();
+    lostDataMillis = directory.repairs().lostData().millis();
+    long repairMillis = directory.repairs().lostData().refilledMillis();
     refilledMillis = lostDataMillis != 0 && repairMillis >= lostDataMillis ? repairMillis : 0;
     keptOutdatedMillis = directory.keptData().outdatedMillis();
     space = Optional.of(new DiskSpace(bytes, directory.minFreeBytes()));

@@ -100,7 +100,7 @@ public final class NodeReport {
     this.sources = sources;
     this.startedMillis = sources.view().nowMillis();
     this.disk = new DiskReport(sources.view(), sources.directory(), sources.backups());
-    isFirstComparison = sources.directory().isEmptied();
+    isFirstComparison = sources.directory().repairs().isEmptied();
     if (sources.directory().damageSetAside() || sources.hints().damageSetAside())
       damageMillis = startedMillis;
   }
@@ -115,7 +115,7 @@ public final class NodeReport {
     Set<String> current = new HashSet<>();
     if (!sources.admin().readiness().isReady()) current.add(NOT_READY);
     if (!sources.view().antiEntropy().unverified().isEmpty()) current.add(UNVERIFIED);
-    else isFirstComparison = sources.directory().isEmptied();
+    else isFirstComparison = sources.directory().repairs().isEmptied();
     if (!sources.view().reports().withoutVote().orElse(Set.of()).isEmpty())
       current.add(WITHOUT_VOTE);
     for (Incoming each : sources.view().reports().transfers().incoming())

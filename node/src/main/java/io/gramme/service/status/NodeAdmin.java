@@ -321,7 +321,7 @@ public final class NodeAdmin implements Admin {
 
   @Override
   public AntiEntropyStatus antiEntropy() {
-    return new AntiEntropyReport(view, directory.repairReasons().values()).document();
+    return new AntiEntropyReport(view, directory.repairs().reasons().values()).document();
   }
 
   @Override

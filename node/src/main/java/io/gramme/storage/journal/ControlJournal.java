@@ -111,7 +111,10 @@ public record ControlJournal(Path root, DataDirectory directory) {
   /** Whether no start has created the journal. A refused or killed first start ends before that. */
   private boolean isNew() throws IOException {
     return directory.past() == Database.Past.NEW
-        || directory.isEmptied() && isMissing() && !Files.exists(copy()) && !closedFiles().exists();
+        || directory.repairs().isEmptied()
+            && isMissing()
+            && !Files.exists(copy())
+            && !closedFiles().exists();
   }
 
   private boolean isMissing() throws IOException {

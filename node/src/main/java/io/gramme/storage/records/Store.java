@@ -327,8 +327,8 @@ public final class Store {
   /**
    * Checks a slice of the partition: records against their checksums, all other entries against the
    * records. It corrects wrong entries. It removes damaged records, so that other replicas can
-   * restore them, and records a full repair in {@link DataDirectory#pendingRepairs} first. The
-   * scrub of partition 0 ends with a {@link TermPurge} for all partitions.
+   * restore them, and records a full repair in {@link DataDirectory#repairs} first. The scrub of
+   * partition 0 ends with a {@link TermPurge} for all partitions.
    *
    * @param after the end of the previous slice; empty for the first one
    * @param limit the maximum number of entries, at least 1; a record has at least two

@@ -28,10 +28,10 @@ class AntiEntropyTest extends TwoReplicasFixture {
   void verifiesPartitionsOfNewNodeAfterComparison() {
     startAntiEntropy();
     assertThat(find(ann, 0).isVerified()).isFalse();
-    assertThat(annsDisk.pendingRepairs()).isNotEmpty();
+    assertThat(annsDisk.repairs().pending()).isNotEmpty();
     setPeers(true);
     Awaitility.await().until(() -> find(ann, 0).isVerified() && find(ann, 7).isVerified());
-    Awaitility.await().until(() -> annsDisk.pendingRepairs().isEmpty());
+    Awaitility.await().until(() -> annsDisk.repairs().pending().isEmpty());
     Awaitility.await().until(() -> view.get().unverified().isEmpty());
   }
 
@@ -112,6 +112,6 @@ class AntiEntropyTest extends TwoReplicasFixture {
               return read.isVerified() && read.siblings().equals(before);
             });
     Awaitility.await().until(() -> annsStats.total(Metric.SCRUB_DAMAGED) == 1);
-    Awaitility.await().until(() -> annsDisk.pendingRepairs().isEmpty());
+    Awaitility.await().until(() -> annsDisk.repairs().pending().isEmpty());
   }
 }

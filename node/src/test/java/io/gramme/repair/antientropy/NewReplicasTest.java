@@ -92,7 +92,7 @@ class NewReplicasTest extends TwoReplicasFixture {
 
   /** Starts a node that has lost no data. */
   private void startWith(BucketCatalog catalog) {
-    annsDisk.pendingRepairs().forEach(annsDisk::completeRepair);
+    annsDisk.repairs().pending().forEach(annsDisk.repairs()::complete);
     for (int partition = 0; partition < ring().partitions(); partition++)
       verified.markVerified(partition, verified.lossCount(partition));
     startAntiEntropy();

@@ -118,7 +118,8 @@ public abstract class TwoReplicasFixture {
                     ann,
                     kit.spawn(FreeAdmission.create()),
                     verified,
-                    new AntiEntropy.RepairLog(annsDisk::pendingRepairs, annsDisk::completeRepair),
+                    new AntiEntropy.RepairLog(
+                        annsDisk.repairs()::pending, annsDisk.repairs()::complete),
                     new FilledReplicasFile(root),
                     lateRecords,
                     new NodeSettings.AntiEntropySettings(

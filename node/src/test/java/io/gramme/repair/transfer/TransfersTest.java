@@ -370,7 +370,7 @@ class TransfersTest {
             ann,
             kit.spawn(FreeAdmission.create()),
             verified,
-            new AntiEntropy.RepairLog(annsDisk::pendingRepairs, annsDisk::completeRepair),
+            new AntiEntropy.RepairLog(annsDisk.repairs()::pending, annsDisk.repairs()::complete),
             new FilledReplicasFile(root),
             new LateRecords(Optional::empty),
             settings,

@@ -60,7 +60,7 @@ class VoterLossTest extends VoterFixture {
     Path killed = kill(root, "monday");
     assertThat(read()).isEqualTo(VOTE);
     kill(killed, "tuesday");
-    assertThat(directory.repairReasons().values()).anyMatch(it -> it.contains("restarted"));
+    assertThat(directory.repairs().reasons().values()).anyMatch(it -> it.contains("restarted"));
     assertThat(read()).isEqualTo(VOTE);
   }
 
@@ -170,7 +170,7 @@ class VoterLossTest extends VoterFixture {
 
   @Test
   void lostJournalEndsVotes() throws IOException {
-    directory.completeRepair(directory.startCount());
+    directory.repairs().complete(directory.startCount());
     directory.close();
     new DurableFolder(root.resolve("journal")).delete();
     open(root, ENGINE, "monday");
@@ -190,7 +190,7 @@ class VoterLossTest extends VoterFixture {
     try (DataDirectory later =
         DataDirectory.open(root, Optional.of(ANN), 1_000, EngineContract.SMALL, random::nextLong)) {
       assertThat(later.permit().id()).isNotZero();
-      assertThat(later.repairIfCopied(500, 0)).isTrue();
+      assertThat(later.copies().repairIfCopied(500, 0)).isTrue();
     }
     open(root, ENGINE, "monday");
     assertDoesNotVote();

@@ -129,7 +129,7 @@ class BackupServiceTest {
       BackupService service = service(what(directory, hints), Long.MAX_VALUE);
       service.begin(1, Optional.empty());
       await().until(() -> service.current().state().equals(State.DONE));
-      assertThat(directory.pendingRepairs()).isNotEmpty();
+      assertThat(directory.repairs().pending()).isNotEmpty();
       assertThat(service.current().result().repairPending()).contains(false);
     }
   }

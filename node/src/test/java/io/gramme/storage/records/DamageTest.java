@@ -58,7 +58,7 @@ class DamageTest {
     Scratch.flip(log, (int) Files.size(log) / 2);
     try (DataDirectory directory = open(engine)) {
       assertThat(directory.damageSetAside()).isTrue();
-      assertThat(directory.pendingRepairs()).containsExactly(2);
+      assertThat(directory.repairs().pending()).containsExactly(2);
       assertThat(directory.incarnation()).isNotEqualTo(before);
       assertThat(data.resolve("db.damaged-2").resolve(log.getFileName())).exists();
       assertThat(directory.store(1).get(key(0))).isEqualTo(holding(0, TEXT));
@@ -67,9 +67,9 @@ class DamageTest {
     }
     try (DataDirectory directory = open(engine)) {
       assertThat(directory.damageSetAside()).isFalse();
-      assertThat(directory.pendingRepairs()).containsExactly(2);
-      directory.completeRepair(2);
-      assertThat(directory.pendingRepairs()).isEmpty();
+      assertThat(directory.repairs().pending()).containsExactly(2);
+      directory.repairs().complete(2);
+      assertThat(directory.repairs().pending()).isEmpty();
       assertThat(directory.store(1).get(key(7))).isEqualTo(holding(7));
     }
   }
@@ -89,14 +89,14 @@ class DamageTest {
         assertThatThrownBy(() -> directory.store(1).forEach((key, record) -> true))
             .isInstanceOf(StoreDamagedException.class);
         assertThat(directory.incarnation()).isNotEqualTo(before);
-        assertThat(directory.pendingRepairs()).containsExactly(2);
+        assertThat(directory.repairs().pending()).containsExactly(2);
       } else {
         assertThat(directory.damageSetAside()).isTrue();
       }
     }
     try (DataDirectory directory = open(engine)) {
       assertThat(directory.damageSetAside()).isEqualTo(engine != EngineChoice.LEVELDB_JAVA);
-      assertThat(directory.pendingRepairs()).isNotEmpty();
+      assertThat(directory.repairs().pending()).isNotEmpty();
       List<LocalRecord> found = readAll(directory);
       assertThat(found.get(0)).isEqualTo(LocalRecord.NONE);
       for (int i = 0; i < RECORDS; i++)
@@ -223,7 +223,7 @@ class DamageTest {
     new DurableFolder(db).delete();
     try (DataDirectory directory = open(engine)) {
       assertThat(directory.damageSetAside()).isTrue();
-      assertThat(directory.pendingRepairs()).containsExactly(2, 3, 4);
+      assertThat(directory.repairs().pending()).containsExactly(2, 3, 4);
     }
   }
 
@@ -272,7 +272,7 @@ class DamageTest {
         if (i % 10 == 0 || records < 100) answer.await();
       }
       assertThat(answers).extracting(Answer::await).containsOnly(Answer.STORED);
-      directory.completeRepair(1);
+      directory.repairs().complete(1);
       return directory.incarnation();
     }
   }

@@ -46,7 +46,7 @@ class DamagedHintTest {
   @BeforeEach
   void storeThreeHints() {
     for (int i = 1; i <= 3; i++) storeHint(i);
-    directory.completeRepair(1);
+    directory.repairs().complete(1);
   }
 
   @AfterEach
@@ -61,7 +61,7 @@ class DamagedHintTest {
     assertThat(seen()).containsExactly(1, 3);
     assertThat(scan().first()).containsExactly(DamagedHint.of(BOB, 2, key(2)));
     assertThat(hints.targets()).containsExactly(BOB);
-    assertThat(directory.pendingRepairs()).containsExactly(1);
+    assertThat(directory.repairs().pending()).containsExactly(1);
   }
 
   @Test
@@ -125,7 +125,7 @@ class DamagedHintTest {
   void keepsReadableHint() {
     assertThat(remove(DamagedHint.of(BOB, 2, key(2)))).isEqualTo(Answer.STORED);
     assertThat(seen()).containsExactly(1, 2, 3);
-    assertThat(directory.pendingRepairs()).isEmpty();
+    assertThat(directory.repairs().pending()).isEmpty();
   }
 
   @Test
@@ -145,7 +145,7 @@ class DamagedHintTest {
     write(HintKey.firstOf(EntryKind.PENDING_REPAIR, BOB), GARBAGE);
     assertThat(hints.pendingRepairs().get(BOB)).containsExactly(7);
     assertThat(hints.pendingRepairs().get(CAT)).containsExactly(5);
-    assertThat(directory.pendingRepairs()).containsExactly(1);
+    assertThat(directory.repairs().pending()).containsExactly(1);
   }
 
   private void storeHint(int number) {

@@ -93,7 +93,7 @@ class LostLogTest extends LogFixture {
     directory.close();
     directory =
         DataDirectory.open(root, Optional.empty(), 100, StorageSettings.DEFAULTS, System::nanoTime);
-    assertThat(directory.repairIfCopied(50, 0)).isTrue();
+    assertThat(directory.copies().repairIfCopied(50, 0)).isTrue();
     start(ENGINE);
     assertLostAndRefilledWith("old");
   }

@@ -84,7 +84,7 @@ class RocksDamageTest {
     Scratch.cut(log, (int) Files.size(log) - 40);
     try (DataDirectory directory = open()) {
       assertThat(directory.damageSetAside()).isTrue();
-      assertThat(directory.pendingRepairs()).containsExactly(2);
+      assertThat(directory.repairs().pending()).containsExactly(2);
       assertThat(directory.store(1).get(key(18))).isEqualTo(holding(18, TEXT));
     }
   }
@@ -95,7 +95,7 @@ class RocksDamageTest {
     Files.delete(Scratch.newest(db, "\\d+\\.log"));
     try (DataDirectory directory = open()) {
       assertThat(directory.damageSetAside()).isTrue();
-      assertThat(directory.pendingRepairs()).containsExactly(2);
+      assertThat(directory.repairs().pending()).containsExactly(2);
     }
   }
 
@@ -138,7 +138,7 @@ class RocksDamageTest {
         assertThat(seen).hasSize(RECORDS);
         assertThat(damaged).isZero();
       } catch (StoreDamagedException damage) {
-        assertThat(directory.pendingRepairs()).isNotEmpty();
+        assertThat(directory.repairs().pending()).isNotEmpty();
       }
     }
   }
@@ -191,7 +191,7 @@ class RocksDamageTest {
         store.put(key(i), before, holding(i, TEXT), Durability.OS, answer);
         assertThat(answer.await()).isEqualTo(Answer.STORED);
       }
-      directory.completeRepair(1);
+      directory.repairs().complete(1);
     }
   }
 

@@ -126,7 +126,7 @@ class ScrubPassTest {
       store.put(key(i), LocalRecord.NONE, record, Durability.OS, answer);
       assertThat(answer.await()).isEqualTo(Answer.STORED);
     }
-    directory.completeRepair(1);
+    directory.repairs().complete(1);
   }
 
   @AfterEach
@@ -143,7 +143,7 @@ class ScrubPassTest {
       assertThat(all.removed()).isEmpty();
       assertThat(all.entries()).isGreaterThanOrEqualTo(2 * RECORDS);
     }
-    assertThat(directory.pendingRepairs()).isEmpty();
+    assertThat(directory.repairs().pending()).isEmpty();
   }
 
   @ParameterizedTest
@@ -176,11 +176,11 @@ class ScrubPassTest {
             garbage(new StoredKey(PARTITION, DELETED).toBytes()),
             garbage(badKey)));
     assertThatThrownBy(() -> store.get(VALUE)).isInstanceOf(StoreDamagedException.class);
-    directory.completeRepair(1);
+    directory.repairs().complete(1);
     assertThat(scrubAll(3).removed())
         .containsExactly("000000037200" + "07", VALUE.path(), DELETED.path());
     assertThat(store.get(VALUE)).isEqualTo(LocalRecord.NONE);
-    assertThat(directory.pendingRepairs()).containsExactly(1);
+    assertThat(directory.repairs().pending()).containsExactly(1);
     assertThat(directory.incarnation()).isNotEqualTo(incarnation);
     Audit.check(directory, PARTITION);
     assertThat(scrubAll(3).repaired()).isZero();

@@ -196,19 +196,22 @@ public record NodeBackup(
       Consumer<Progress> listener,
       BooleanSupplier stopped)
       throws IOException {
-    boolean isFounder = options.isNewRing() && directory.isEmptied();
+    boolean isFounder = options.isNewRing() && directory.repairs().isEmptied();
     Origin origin =
         new Origin(
             directory.nodeId(),
             directory.directoryId(),
             directory.incarnation(),
             directory.startCount(),
-            !isFounder && !directory.pendingRepairs().isEmpty());
+            !isFounder && !directory.repairs().pending().isEmpty());
     OwnerOnly.createDirectory(staging);
     new JournalCopy(root).copyTo(staging);
     // A disk has each tombstone before the mark of its reaping, so the mark precedes the records.
     BackupHistory history =
-        new BackupHistory(ringIn(staging), directory.reapMark().stored(), directory.reapedMillis());
+        new BackupHistory(
+            ringIn(staging),
+            directory.reaping().mark().stored(),
+            directory.reaping().changedMillis());
     DatabaseSnapshot.PauseTimes ofHints =
         hints.copyDatabase(staging.resolve("hints").resolve("db"));
     DatabaseSnapshot.PauseTimes ofRecords = directory.copyDatabase(staging.resolve("db"));

@@ -366,7 +366,7 @@ class BackupSetTest {
     BackupRepository repository = new BackupRepository(scratch.resolve("backups").resolve(name));
     try (DataDirectory records = directory(root, name, engine);
         DataDirectory hints = directory(root.resolve("hints"), name, engine)) {
-      records.pendingRepairs().forEach(records::completeRepair);
+      records.repairs().pending().forEach(records.repairs()::complete);
       new JournalCopy(journals.resolve(name.equals("dan") ? "other" : "ours")).copyTo(root);
       writes.accept(new Node(records, hints));
       NodeBackup.Options options =

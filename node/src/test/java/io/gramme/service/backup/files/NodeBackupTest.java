@@ -240,7 +240,7 @@ class NodeBackupTest {
   @Test
   void changesIncarnationAndRequiresRepairAfterRestore() {
     Running node = running("node", EngineChoice.AUTO);
-    node.directory.completeRepair(1);
+    node.directory.repairs().complete(1);
     node.put(0, Durability.OS);
     DataDirectory restored = restoredFrom(node.backup(ALL), "restored", EngineChoice.AUTO);
     assertThat(restored.nodeId()).isEqualTo(node.directory.nodeId());
@@ -249,7 +249,7 @@ class NodeBackupTest {
     assertThat(restored.startCount())
         .isGreaterThan(node.directory.startCount())
         .isGreaterThan(new FirstStart(Instant.ofEpochMilli(nowMillis)).count());
-    assertThat(restored.repairReasons().values())
+    assertThat(restored.repairs().reasons().values())
         .singleElement()
         .asString()
         .contains("restored from the backup");
@@ -259,13 +259,13 @@ class NodeBackupTest {
   @Test
   void restoredDirectoryHasTheReapMarkOfItsBackup() {
     Running node = running("node", EngineChoice.AUTO);
-    node.directory.storeReapMark(new ReapMark(7, 7));
+    node.directory.reaping().store(new ReapMark(7, 7));
 
     DataDirectory restored = restoredFrom(node.backup(ALL), "restored", EngineChoice.AUTO);
 
-    assertThat(restored.reapMark().stored()).isEqualTo(7);
-    assertThat(restored.isRestored()).isTrue();
-    assertThat(restored.isCurrentByTime(nowMillis)).isFalse();
+    assertThat(restored.reaping().mark().stored()).isEqualTo(7);
+    assertThat(restored.repairs().isRestored()).isTrue();
+    assertThat(restored.reaping().isCurrentAt(nowMillis)).isFalse();
   }
 
   @Test
@@ -273,10 +273,12 @@ class NodeBackupTest {
     Running node = running("node", EngineChoice.AUTO);
     DataDirectory restored = restoredFrom(node.backup(ALL), "restored", EngineChoice.AUTO);
 
-    restored.repairIfCopied(new NodeAddress(7, "disk", "ann:8098").inherited().startCount(), 0);
-    assertThat(restored.lostDataMillis()).isZero();
-    restored.repairIfCopied(restored.previousStart(), 0);
-    assertThat(restored.lostDataMillis()).isPositive();
+    restored
+        .copies()
+        .repairIfCopied(new NodeAddress(7, "disk", "ann:8098").inherited().startCount(), 0);
+    assertThat(restored.repairs().lostData().millis()).isZero();
+    restored.copies().repairIfCopied(restored.previousStart(), 0);
+    assertThat(restored.repairs().lostData().millis()).isPositive();
   }
 
   @Test
@@ -288,9 +290,9 @@ class NodeBackupTest {
 
     DataDirectory restored = restoredFrom(made, "restored", EngineChoice.AUTO);
 
-    assertThat(restored.reapMark()).isEqualTo(ReapMark.FIRST);
-    assertThat(restored.isCurrentByTime(endMillis)).isTrue();
-    assertThat(restored.isCurrentByTime(endMillis + 1)).isFalse();
+    assertThat(restored.reaping().mark()).isEqualTo(ReapMark.FIRST);
+    assertThat(restored.reaping().isCurrentAt(endMillis)).isTrue();
+    assertThat(restored.reaping().isCurrentAt(endMillis + 1)).isFalse();
   }
 
   @Test
