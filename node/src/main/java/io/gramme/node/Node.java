@@ -241,7 +241,9 @@ public final class Node {
         .coordinators()
         .tell(
             new Coordinators.ChangeLimits(requests.inFlightLimit(), requests.bytesInFlightLimit()));
-    actors.admission().tell(new Admission.ChangeBounds(ActorFactory.bounds(settings.admission())));
+    actors
+        .admission()
+        .tell(new Admission.ChangeBounds(AdmissionActors.bounds(settings.admission())));
     actors.transfers().tell(new Transfers.ChangeLimit(settings.transfers().concurrentLimit()));
     services.changeBackups(backup);
     services.changeLatencyTarget(settings.admission().latencyTarget());

@@ -187,24 +187,28 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     catalogs =
         new CatalogProgress(
             dependencies.view(), new PartialMark(settings.dataDirectory()), blocking);
-    ActorFactory actors = new ActorFactory(dependencies, faults, blocking, context.getSelf());
-    var vnodes = start(actors.vnodes(fences), Vnodes.PATH);
-    var admission = start(actors.admission(), Admission.PATH);
-    start(actors.compactor(dependencies.directory(), admission), "records-compactor");
-    start(actors.compactor(dependencies.hints(), admission), "hints-compactor");
-    hintBuffers = startBlocking(actors.hintBuffers(vnodes, admission, fences), HintBuffers.PATH);
+    SharedParts shared = SharedParts.of(dependencies);
+    var data = new DataActors(dependencies, shared);
+    var background = new AdmissionActors(dependencies, shared.node());
+    var cluster = new ClusterActors(dependencies, shared, faults, blocking, context.getSelf());
+    var repair = new RepairActors(dependencies, shared);
+    var vnodes = start(data.vnodes(fences), Vnodes.PATH);
+    var admission = start(background.admission(), Admission.PATH);
+    start(background.compactor(dependencies.directory(), admission), "records-compactor");
+    start(background.compactor(dependencies.hints(), admission), "hints-compactor");
+    hintBuffers = startBlocking(data.hintBuffers(vnodes, admission, fences), HintBuffers.PATH);
     ActorRef<HintProtocol.Command> hints = hintBuffers.unsafeUpcast();
-    coordinators = start(actors.coordinators(vnodes, hints), Coordinators.PATH);
-    ConsensusRequests consensus = actors.consensus(context.getSystem(), coordinators);
+    coordinators = start(data.coordinators(vnodes, hints), Coordinators.PATH);
+    ConsensusRequests consensus = data.consensus(context.getSystem(), coordinators);
     start(ConsensusInbox.create(consensus), ConsensusInbox.PATH);
     RequestDrain.register(context.getSystem(), coordinators, consensus);
     var queries =
-        start(actors.queries(context.getSystem(), vnodes, coordinators), QueryCoordinator.PATH);
-    var feeds = startFeeds(actors.feeds(), admission);
+        start(data.queries(context.getSystem(), vnodes, coordinators), QueryCoordinator.PATH);
+    var feeds = startFeeds(new FeedActors(dependencies, shared.node()), admission);
     startParts();
-    buckets = start(actors.bucketKeeper(catalogs, fences), BucketKeeper.PATH);
-    access = start(actors.accessKeeper(catalogs), AccessKeeper.PATH);
-    ring = start(actors.ringKeeper(), RingKeeper.PATH);
+    buckets = start(cluster.bucketKeeper(catalogs, fences), BucketKeeper.PATH);
+    access = start(cluster.accessKeeper(catalogs), AccessKeeper.PATH);
+    ring = start(cluster.ringKeeper(), RingKeeper.PATH);
     ComparedDisk disk =
         new ComparedDisk(
             dependencies.directory(),
@@ -212,26 +216,26 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
             dependencies.view(),
             blocking,
             dependencies.restart());
-    ringGossip = start(actors.ringGossip(ring, disk), RingGossip.PATH);
-    membership = start(actors.peerMonitor(disk, ringGossip), "membership");
-    antiEntropy = startBlocking(actors.antiEntropy(vnodes, admission), AntiEntropy.PATH);
+    ringGossip = start(cluster.ringGossip(ring, disk), RingGossip.PATH);
+    membership = start(cluster.peerMonitor(disk, ringGossip), "membership");
+    antiEntropy = startBlocking(repair.antiEntropy(vnodes, admission), AntiEntropy.PATH);
     ActorRef<AntiEntropy.Command> comparisons = antiEntropy.unsafeUpcast();
-    workers = actors.workers(vnodes, admission);
-    enroller = startWorker(actors.enroller(comparisons), "enroller");
+    workers = repair.workers(vnodes, admission);
+    enroller = startWorker(repair.enroller(comparisons), "enroller");
     var reapMarks = startBlocking(ReapMarks.create(self, disk), ReapMarks.PATH);
     var members = RunningReaps.Members.in(context.getSystem(), self, vnodes, hints, reapMarks);
-    reaper = startWorker(actors.reaper(comparisons, members), "reaper");
+    reaper = startWorker(repair.reaper(comparisons, members), "reaper");
     scanners = new ArrayList<>();
-    scanners.add(startWorker(actors.scrubber(), "scrubber"));
-    scanners.add(startWorker(actors.indexBuilder(), "index-builder"));
-    scanners.add(startWorker(actors.fieldBuilder(), "field-builder"));
+    scanners.add(startWorker(repair.scrubber(), "scrubber"));
+    scanners.add(startWorker(repair.indexBuilder(), "index-builder"));
+    scanners.add(startWorker(repair.fieldBuilder(), "field-builder"));
     for (ExpiryPlan.Lane lane : ExpiryPlan.LANES)
-      scanners.add(startWorker(actors.expirer(lane), "expirer-" + lane.number()));
+      scanners.add(startWorker(repair.expirer(lane), "expirer-" + lane.number()));
     transfers =
         startBlocking(
-            actors.transfers(vnodes, comparisons, enroller, ring, admission), Transfers.PATH);
+            repair.transfers(vnodes, comparisons, enroller, ring, admission), Transfers.PATH);
     startBlocking(DamageWatch.create(damageWatch(dependencies)), "damage-watch");
-    startBlocking(actors.syncMarkWriter(), "sync-marks");
+    startBlocking(cluster.syncMarkWriter(), "sync-marks");
     dependencies
         .started()
         .complete(

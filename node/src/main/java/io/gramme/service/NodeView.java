@@ -323,6 +323,11 @@ public final class NodeView {
     return isAccessKnown ? Optional.ofNullable(catalog) : Optional.empty();
   }
 
+  /** The highest {@code n_val} of any bucket; 1 until the {@link #catalog} is known. */
+  public int maxReplicas() {
+    return catalog().map(BucketCatalog::maxReplicas).orElse(1);
+  }
+
   public Peers peers() {
     return peers;
   }

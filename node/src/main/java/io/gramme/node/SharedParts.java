@@ -1,0 +1,39 @@
+package io.gramme.node;
+
+import io.gramme.repair.antientropy.LateRecords;
+import io.gramme.replica.vnode.ThisNode;
+import io.gramme.replica.vnode.VerifiedReplicas;
+import io.gramme.replica.vnode.Voters;
+import io.gramme.service.NodeView;
+import io.gramme.storage.DataDirectory;
+
+/** The objects that actors of several groups use. Each start of the actors creates them once. */
+record SharedParts(
+    ThisNode node,
+    VerifiedReplicas verified,
+    VotingGate votingGate,
+    Voters voters,
+    LateRecords lateRecords) {
+
+  static SharedParts of(NodeGuardian.Dependencies dependencies) {
+    DataDirectory directory = dependencies.directory();
+    NodeView view = dependencies.view();
+    var node =
+        new ThisNode(
+            directory.nodeId(),
+            view.clock(),
+            view.time(),
+            dependencies.settings().requests().clockTolerance().toMillis(),
+            dependencies.randomness(),
+            dependencies.stats());
+    var votingGate = new VotingGate(view, System::nanoTime);
+    return new SharedParts(
+        node,
+        directory.repairs().pending().isEmpty()
+            ? VerifiedReplicas.allVerified()
+            : VerifiedReplicas.noneVerified(),
+        votingGate,
+        new Voters(node.id(), directory.permit(), Voters.Limits.DEFAULT, votingGate),
+        new LateRecords(view::catalog));
+  }
+}
