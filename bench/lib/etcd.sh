@@ -65,7 +65,7 @@ create_consistent_type() {
 # Linearizable reads and writes of both stores in turns. The table goes to the file $BESIDE_ETCD.
 measure_etcd() {
   # shellcheck disable=SC2034 # The functions of scripts/compare read them.
-  local others=(etcd) names=(get put)
+  local rival=etcd names=(get put)
   launcher_flags
   require_test_classpath ycsb client
   install_etcd "$DIR/etcd"

@@ -93,12 +93,11 @@ measure_keys() {
   add_goal "heap and anonymous memory with ten times the keys" at-most 1.1 times "$(cell "$table" turn-mixed anonymous)"
 }
 
-# The Java client beside its HTTP library.
-measure_client() {
-  local table=$DIR/client.md
-  bench_to "$table" --client
-  add_goal "throughput of the Java client, of its HTTP library" at-least 0.85 times \
-    "$(cell "$table" client-get 'client : library')"
+# The same for one node whose keys exceed its cache. In the table $GROWTH, "this" is the node with 4,000,000 keys.
+measure_growth() {
+  bench_to "$GROWTH" --beside "$ROOT" --nodes 1 --set-this keys=4000000 --within 10000 --turns 8 --warm-up warm-up-shortly \
+    get-400k mixed-400k
+  add_goal "p99 of one node with 4,000,000 keys" at-most 20 ms "$(cell "$GROWTH" mixed-400k 'this p99 ms')"
 }
 
 # Prints the table of goals, and fails if one is missed.

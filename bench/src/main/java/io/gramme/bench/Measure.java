@@ -1,12 +1,10 @@
 package io.gramme.bench;
 
-import io.gramme.bench.export.MeasureExport;
 import io.gramme.bench.failover.MeasureFailover;
 import io.gramme.bench.failover.RelayCommand;
 import io.gramme.bench.fuzz.Fuzz;
 import io.gramme.bench.load.Bench;
 import io.gramme.bench.load.Beside;
-import io.gramme.bench.load.ClientBench;
 import io.gramme.bench.load.ContentionBench;
 import io.gramme.bench.load.FeedBench;
 import io.gramme.bench.load.IllBench;
@@ -31,18 +29,13 @@ public final class Measure {
       Map.ofEntries(
           Map.entry("bench", Bench::new),
           Map.entry("beside", Beside::new),
-          Map.entry("client-bench", ClientBench::new),
           Map.entry("contention-bench", ContentionBench::new),
           Map.entry("feed-bench", FeedBench::new),
           Map.entry("fuzz", Fuzz::new),
           Map.entry("ill-bench", IllBench::new),
           Map.entry("ill-report", IllReport::new),
           Map.entry("load-orders", LoadOrders::new),
-          Map.entry("measure-coordination", MeasureCoordination::new),
-          Map.entry("measure-engines", MeasureEngines::new),
-          Map.entry("measure-export", MeasureExport::new),
           Map.entry("measure-failover", MeasureFailover::new),
-          Map.entry("measure-healing", MeasureHealing::new),
           Map.entry("port-bench", PortBench::new),
           Map.entry("relay", RelayCommand::new),
           Map.entry("ring-lab", RingLab::new),

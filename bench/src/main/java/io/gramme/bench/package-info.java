@@ -2,7 +2,6 @@
  * The measuring program {@link io.gramme.bench.Measure}, and those of its commands that have no
  * package of their own.
  *
- * <p>Rule: they use only the HTTP API and check every value by a read. The exception is {@link
- * io.gramme.bench.MeasureEngines}, which measures the storage engines without a store.
+ * <p>Rule: they use only the HTTP API and check every value by a read.
  */
 package io.gramme.bench;

@@ -35,25 +35,7 @@ record ManualMeasuringTest(DocumentationRun run) {
 
   @Test
   @Order(2)
-  void benchmarksMeasureListingAndCoordination() {
-    assertThat(run.typed(MEASURING.command("scripts/measure-listing")).text())
-        .contains("| 300 | 300 |");
-    assertThat(run.typed(MEASURING.command("scripts/measure-coordination")).text())
-        .contains("| server-driven |", "| client-driven |");
-  }
-
-  @Test
-  @Order(3)
-  void repairsReplicasThatDiffer() {
-    assertThat(run.typed(MEASURING.command("scripts/measure-healing")).text())
-        .contains("200 keys of 1024 bytes")
-        .containsPattern("(?m)^ +20 +20 ");
-  }
-
-  @Test
-  @Order(4)
   void measuresCopiesWithTheirOwnNodes() {
-    assertThat(run.typed(MEASURING.command("scripts/measure-export")).text()).contains("| 1,000 |");
     assertThat(run.typed(MEASURING.command("scripts/measure-mirror")).text()).contains("| 200 |");
     // Its ring takes the ports of the development cluster, which runs here.
     Ports ports = Ports.free();

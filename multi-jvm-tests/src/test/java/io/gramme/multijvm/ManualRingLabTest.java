@@ -8,17 +8,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The page "Ring lab", and the other measurements without nodes. */
+/** The page "Ring lab". */
 @ExtendWith(Manual.class)
 @Tag("long")
 record ManualRingLabTest(DocumentationRun run) {
 
-  private static final Document MEASURING = Document.read(ROOT, "docs/develop/measuring.md");
-
   @Test
-  void benchmarksRunWithoutCluster() {
-    for (Outcome table : run.typed(MEASURING.block("scripts/measure-engines")))
-      assertThat(table.text()).contains("| leveldb-jni |", "| rocksdb |");
+  void drawsTheFiguresWithoutCluster() {
     for (Outcome lab :
         run.typed(Document.read(ROOT, "docs/develop/ring-lab.md").block("scripts/ring-lab")))
       assertThat(lab.text()).contains("figure 6: largest deviation", ": within 0.03");

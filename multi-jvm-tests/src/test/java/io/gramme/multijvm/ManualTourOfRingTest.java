@@ -25,7 +25,6 @@ record ManualTourOfRingTest(DocumentationRun run) {
 
   private static final Document TOUR = Document.read(ROOT, "docs/start/tour.md");
   private static final Document RING_CHANGES = Document.read(ROOT, "docs/operate/ring.md");
-  private static final Document MEASURING = Document.read(ROOT, "docs/develop/measuring.md");
 
   @Test
   @Order(1)
@@ -105,14 +104,6 @@ record ManualTourOfRingTest(DocumentationRun run) {
 
   @Test
   @Order(7)
-  @Tag("long")
-  void benchmarkMeasuresJoinUnderLoad() {
-    assertThat(last(run.typed(MEASURING.block("GRAMME_JVM_OPTIONS="))))
-        .contains("5th node joins", "partitions and", "| nothing moves |", "| partitions move |");
-  }
-
-  @Test
-  @Order(8)
   void deletesValueAndReturnsClusterState() {
     assertThat(last(run.typed(TOUR.block("scripts/gramme resize")))).contains("n1, n2, n3.");
     // The tour has no earlier backups.

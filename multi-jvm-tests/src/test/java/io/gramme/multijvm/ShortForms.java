@@ -18,7 +18,6 @@ record ShortForms(Map<String, String> appended) {
           + " --set connections=4 --set keys=40 --set value-bytes=100";
 
   private static final String FEW_RINGS = "--rings 60 --sizes 40";
-  private static final String FEW_KEYS = "--keys 1000 --reads 200 --dir target/engines";
 
   /** The short forms for the documentation. */
   static ShortForms ofTheDocumentation() {
@@ -34,15 +33,8 @@ record ShortForms(Map<String, String> appended) {
             Map.entry("scripts/bench --micro Siblings", "-f 1 -wi 0 -i 1 -r 10ms"),
             Map.entry("scripts/ring-lab", FEW_RINGS),
             Map.entry("scripts/ring-lab --svg target/ring-lab", FEW_RINGS),
-            Map.entry("scripts/measure-coordination", "--seconds 1 --rounds 1 --keys 100"),
             Map.entry("scripts/fuzz", "--requests 300 --threads 4"),
-            Map.entry("scripts/measure-listing", "--keys 300"),
-            Map.entry("scripts/measure-healing --keys 100000", "--keys 200 --differing 20"),
-            Map.entry("scripts/measure-export --keys 1000000", "--keys 1000"),
-            Map.entry("scripts/measure-mirror --keys 1000000", "--keys 200 --seconds 0"),
-            Map.entry("scripts/measure-transfer", "--keys 300 --baseline 1 --warmup 1"),
-            Map.entry("scripts/measure-engines --keys 1000000", FEW_KEYS),
-            Map.entry("scripts/measure-engines --keys 10000000 --dir /var/tmp/engines", FEW_KEYS)));
+            Map.entry("scripts/measure-mirror --keys 1000000", "--keys 200 --seconds 0")));
   }
 
   /** The command to run for a documented line. */

@@ -77,11 +77,6 @@ public final class NodeConsole {
     return new Node(URI.create(url).getHost(), port);
   }
 
-  /** A counter in {@code /stats}; 0 if it does not exist. */
-  public long figure(String name) throws OperationFailedException, InterruptedException {
-    return document("/stats").path(name).asLong();
-  }
-
   /** Simulates a network partition from exactly these nodes. Requires {@code gramme.dev.faults}. */
   public void cutOff(String... names) throws OperationFailedException, InterruptedException {
     HttpRequest cut =
@@ -134,21 +129,6 @@ public final class NodeConsole {
       if (attempt == MAX_ATTEMPTS) throw new OperationFailedException(create.uri() + ": " + text);
       Thread.sleep(PAUSE_MILLIS);
     }
-  }
-
-  /** Whether another node is reachable from this one. */
-  public boolean reaches(String name) throws OperationFailedException, InterruptedException {
-    for (JsonNode member : document("/admin/members")) {
-      if (member.path("id").asText().equals(name)) return member.path("reachable").asBoolean();
-    }
-    return false;
-  }
-
-  /** A digest of the value in this node's replica; empty if there is none. */
-  public String replica(String query) throws OperationFailedException, InterruptedException {
-    HttpResponse<byte[]> answer = answer(reading("/internal/replica?" + query));
-    if (answer.statusCode() == 404) return "";
-    return parsed(answer).path("digest").asText();
   }
 
   private JsonNode document(String path) throws OperationFailedException, InterruptedException {

@@ -35,12 +35,6 @@ public final class Bench extends ScenarioCommand {
   @Mixin private AccessOptions access;
 
   @Option(
-      names = {"--timeout", "--patience"}, // --patience is a deprecated alias
-      paramLabel = "SECONDS",
-      description = "of a request (default: 10)")
-  private long timeoutSeconds = REQUEST_TIMEOUT.toSeconds();
-
-  @Option(
       names = "--against",
       paramLabel = "DIR",
       description = "prints ratios to the results of this machine type in a directory")
@@ -56,19 +50,10 @@ public final class Bench extends ScenarioCommand {
   private List<Path> plot = List.of();
 
   @Option(
-      names = "--until",
-      paramLabel = "FILE",
-      description = "ends a scenario early when this file exists")
-  private List<Path> until = List.of();
-
-  @Option(
       names = "--background",
       paramLabel = "SCENARIO",
       description = "runs at the same time as each measured scenario, and has a row of its own")
   private List<String> background = List.of();
-
-  @Option(names = "--rows-only", description = "prints no table head")
-  private boolean rowsOnly;
 
   @Option(names = "--list", description = "prints the names in the file and exits")
   private boolean list;
@@ -91,7 +76,6 @@ public final class Bench extends ScenarioCommand {
       return 0;
     }
     if (background.size() > 1) throw new IllegalArgumentException("--background is repeated");
-    if (timeoutSeconds < 1) throw new IllegalArgumentException("--timeout must be at least 1");
     return new Run(access.grantedTo(nodes())).run(scenarios);
   }
 
@@ -99,14 +83,12 @@ public final class Bench extends ScenarioCommand {
   private final class Run {
 
     private final PrintWriter out = out();
-    private final Duration requestTimeout = Duration.ofSeconds(timeoutSeconds);
-    private final BooleanSupplier mustEnd = () -> until.stream().anyMatch(Files::exists);
     private final List<LoadedNode> targets;
     private final Preparation preparation;
 
     Run(List<LoadedNode> targets) {
       this.targets = targets;
-      this.preparation = preparation(targets, requestTimeout);
+      this.preparation = preparation(targets);
     }
 
     int run(Scenarios all) throws IOException, InterruptedException {
@@ -120,7 +102,7 @@ public final class Bench extends ScenarioCommand {
       warmUp(all, this::measure);
       List<Measurement> measured = new ArrayList<>();
       Table table = new Table(before);
-      if (!rowsOnly) out.println(table.heading());
+      out.println(table.heading());
       for (Scenario scenario : scenarios) {
         List<Measurement> rows =
             other.isEmpty() ? List.of(measure(scenario)) : measureBoth(scenario, other.get());
@@ -137,7 +119,7 @@ public final class Bench extends ScenarioCommand {
 
     private Measurement measure(Scenario scenario) throws IOException, InterruptedException {
       prepare(scenario);
-      return new LoadRun(targets, scenario, requestTimeout, mustEnd).measure();
+      return new LoadRun(targets, scenario, REQUEST_TIMEOUT, () -> false).measure();
     }
 
     /** The background ends with the scenario. The CPU time in each result is that of both. */
@@ -147,10 +129,10 @@ public final class Bench extends ScenarioCommand {
       prepare(scenario);
       AtomicBoolean isOver = new AtomicBoolean();
       FutureTask<Measurement> running =
-          new FutureTask<>(new LoadRun(targets, other, requestTimeout, isOver::get)::measure);
+          new FutureTask<>(new LoadRun(targets, other, REQUEST_TIMEOUT, isOver::get)::measure);
       new Thread(running, "background").start();
       try {
-        Measurement own = new LoadRun(targets, scenario, requestTimeout, mustEnd).measure();
+        Measurement own = new LoadRun(targets, scenario, REQUEST_TIMEOUT, () -> false).measure();
         isOver.set(true);
         return List.of(own, running.get());
       } catch (ExecutionException e) {

@@ -49,7 +49,7 @@ public final class Beside extends ScenarioCommand {
   private Side side(List<LoadedNode> targets, Scenarios scenarios) {
     if (targets.stream().anyMatch(target -> target.pid() == 0))
       throw new IllegalArgumentException("the pid of a node is missing; use host:port@pid");
-    return new Side(targets, preparation(targets, REQUEST_TIMEOUT), scenarios);
+    return new Side(targets, preparation(targets), scenarios);
   }
 
   /**

@@ -33,7 +33,7 @@ public final class ContentionBench extends ScenarioCommand {
     List<Scenario> measured = measured(scenarios);
     if (!measured.stream().allMatch(it -> it.isConsistent() && it.protocol() == Protocol.HTTP))
       throw new IllegalArgumentException("--contend needs consistent = true and the protocol http");
-    Preparation preparation = preparation(nodes(), REQUEST_TIMEOUT);
+    Preparation preparation = preparation(nodes());
     warmUp(
         scenarios,
         scenario -> {

@@ -50,7 +50,7 @@ public final class FeedBench extends ScenarioCommand {
   int run(Scenarios scenarios) throws IOException, InterruptedException {
     List<Scenario> measured = measured(scenarios);
     measured.forEach(FeedBench::requireMeasurable);
-    Preparation preparation = preparation(nodes(), REQUEST_TIMEOUT);
+    Preparation preparation = preparation(nodes());
     warmUp(scenarios, scenario -> firstTurn(scenario, preparation));
     long failures = 0;
     for (Scenario scenario : measured) {

@@ -29,7 +29,7 @@ public final class IllBench extends ScenarioCommand {
 
   @Override
   int run(Scenarios scenarios) throws IOException, InterruptedException {
-    Preparation preparation = preparation(nodes(), REQUEST_TIMEOUT);
+    Preparation preparation = preparation(nodes());
     for (Scenario each : measured(scenarios)) preparation.prepare(each);
     ExecutorService threads = Executors.newCachedThreadPool();
     try (var requests =

@@ -21,7 +21,7 @@ public final class PortBench extends ScenarioCommand {
   @Override
   int run(Scenarios scenarios) throws IOException, InterruptedException {
     List<Scenario> measured = measured(scenarios);
-    Preparation preparation = preparation(nodes(), REQUEST_TIMEOUT);
+    Preparation preparation = preparation(nodes());
     Runner onBothPorts =
         scenario -> {
           preparation.prepare(scenario);

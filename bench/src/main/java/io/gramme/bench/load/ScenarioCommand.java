@@ -100,8 +100,8 @@ abstract class ScenarioCommand implements Callable<Integer> {
   }
 
   /** The preparation of some nodes. With {@code --stored}, it stores nothing. */
-  final Preparation preparation(List<LoadedNode> targets, Duration requestTimeout) {
-    return new Preparation(targets, requestTimeout, isStored);
+  final Preparation preparation(List<LoadedNode> targets) {
+    return new Preparation(targets, REQUEST_TIMEOUT, isStored);
   }
 
   /** Runs a scenario once on the nodes of the arguments, and logs its errors. */

@@ -28,7 +28,7 @@ public final class VersusBench extends ScenarioCommand {
   int run(Scenarios scenarios) throws IOException, InterruptedException {
     List<Scenario> measured = measured(scenarios);
     Scenario base = scenarios.one(baseName);
-    Preparation preparation = preparation(nodes(), REQUEST_TIMEOUT);
+    Preparation preparation = preparation(nodes());
     Runner prepared =
         scenario -> {
           preparation.prepare(scenario);
