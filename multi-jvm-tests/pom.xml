@@ -92,7 +92,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- Writes the class path with which scripts/soak runs. -->
+        <!-- Writes the class path with which scripts/soak and scripts/fuzz run. -->
         <artifactId>maven-dependency-plugin</artifactId>
       </plugin>
       <plugin>

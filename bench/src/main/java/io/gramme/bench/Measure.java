@@ -2,7 +2,6 @@ package io.gramme.bench;
 
 import io.gramme.bench.failover.MeasureFailover;
 import io.gramme.bench.failover.RelayCommand;
-import io.gramme.bench.fuzz.Fuzz;
 import io.gramme.bench.load.Bench;
 import io.gramme.bench.load.Beside;
 import io.gramme.bench.load.ContentionBench;
@@ -31,7 +30,6 @@ public final class Measure {
           Map.entry("beside", Beside::new),
           Map.entry("contention-bench", ContentionBench::new),
           Map.entry("feed-bench", FeedBench::new),
-          Map.entry("fuzz", Fuzz::new),
           Map.entry("ill-bench", IllBench::new),
           Map.entry("ill-report", IllReport::new),
           Map.entry("load-orders", LoadOrders::new),

@@ -1,7 +1,7 @@
 package io.gramme.multijvm;
 
 import com.google.protobuf.MessageLite;
-import io.gramme.bench.fuzz.FrameConnection;
+import io.gramme.fuzz.FrameConnection;
 import io.gramme.bench.http.Node;
 import io.gramme.bench.pb.Frame;
 import io.gramme.pb.frame.Code;

@@ -2,8 +2,8 @@ package io.gramme.multijvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.bench.fuzz.FuzzReport;
-import io.gramme.bench.fuzz.FuzzRun;
+import io.gramme.fuzz.FuzzReport;
+import io.gramme.fuzz.FuzzRun;
 import io.gramme.bench.http.Node;
 import io.gramme.bench.options.Protocol;
 import io.gramme.pb.frame.Code;

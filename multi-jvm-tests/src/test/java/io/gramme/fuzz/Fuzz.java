@@ -1,5 +1,6 @@
-package io.gramme.bench.fuzz;
+package io.gramme.fuzz;
 
+import picocli.CommandLine;
 import io.gramme.bench.options.CannotStartException;
 import io.gramme.bench.options.NodeList;
 import io.gramme.bench.options.Protocol;
@@ -55,8 +56,17 @@ public final class Fuzz implements Callable<Integer> {
           "part of the paths to request, such as /types/fuzz- for data types (default: any)")
   private String path = "";
 
+  /** Runs the command behind {@code scripts/fuzz}, and exits with its code. */
+  public static void main(String[] args) {
+    System.exit(
+        new CommandLine(new Fuzz())
+            .setOverwrittenOptionsAllowed(true)
+            .setCaseInsensitiveEnumValuesAllowed(true)
+            .execute(args));
+  }
+
   @Override
-  public Integer call() throws CannotStartException, InterruptedException {
+  public Integer call() throws InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     AtomicLong shown = new AtomicLong();
     long every = Math.max(1, requests / 20);
@@ -74,7 +84,8 @@ public final class Fuzz implements Callable<Integer> {
       out.flush();
       return report.isRight() ? 0 : 1;
     } catch (IOException e) {
-      throw new CannotStartException("The run could not start: " + e.getMessage());
+      spec.commandLine().getErr().println("The run could not start: " + e.getMessage());
+      return CommandLine.ExitCode.USAGE;
     }
   }
 

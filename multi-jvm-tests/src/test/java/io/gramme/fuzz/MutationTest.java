@@ -1,4 +1,4 @@
-package io.gramme.bench.fuzz;
+package io.gramme.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,9 +1,9 @@
-package io.gramme.bench.fuzz;
+package io.gramme.fuzz;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.gramme.bench.fuzz.FrameCorpus.Request;
+import io.gramme.fuzz.FrameCorpus.Request;
 import io.gramme.bench.pb.Frame;
 import io.gramme.pb.frame.Code;
 import io.gramme.pb.wire.MapField;

@@ -1,4 +1,4 @@
-package io.gramme.bench.fuzz;
+package io.gramme.fuzz;
 
 import io.gramme.bench.http.Node;
 import io.gramme.bench.pb.Frame;

@@ -1,4 +1,4 @@
-package io.gramme.bench.fuzz;
+package io.gramme.fuzz;
 
 import com.google.protobuf.ByteString;
 import io.gramme.bench.http.Node;

@@ -1,4 +1,4 @@
-package io.gramme.bench.fuzz;
+package io.gramme.fuzz;
 
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;

@@ -1,4 +1,4 @@
-package io.gramme.bench.fuzz;
+package io.gramme.fuzz;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package io.gramme.bench.fuzz;
+package io.gramme.fuzz;
 
 import java.util.List;
 import java.util.Locale;
