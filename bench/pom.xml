@@ -11,15 +11,16 @@
   <artifactId>gramme-bench</artifactId>
   <name>Gramme Load generators</name>
 
+  <!-- The scripts run the classes of this module with the libraries of the distribution, so it must have each of these. -->
   <dependencies>
     <dependency>
-      <!-- In io.gramme.bench.load only for ClientLoad. The others send HTTP themselves to use little CPU time. -->
+      <!-- For load-orders. The load generator sends HTTP itself, to use little CPU time. -->
       <groupId>io.gramme</groupId>
       <artifactId>gramme-client</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <!-- For ring-lab, which also measures Gramme's own rings, for measure-engines and for measure-export. -->
+      <!-- For ring-lab, which also measures Gramme's own rings, and for certificates. -->
       <groupId>io.gramme</groupId>
       <artifactId>gramme-node</artifactId>
       <version>${project.version}</version>
@@ -47,7 +48,7 @@
       <artifactId>jackson-dataformat-csv</artifactId>
     </dependency>
     <dependency>
-      <!-- With the next one, for what scripts/bench runs as micro; it is no part of the distribution. -->
+      <!-- With the next one, for what scripts/bench runs as micro. -->
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
       <scope>test</scope>

@@ -34,14 +34,6 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <!-- Not used by the node: its jar is in the distribution for scripts/load-orders. -->
-      <groupId>io.gramme</groupId>
-      <artifactId>gramme-bench</artifactId>
-      <version>${project.version}</version>
-      <scope>runtime</scope>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
@@ -54,7 +46,7 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <!-- For a test, and beside the loader in the distribution; the node does not use it. -->
+      <!-- For a test, and in the distribution for programs without Maven; the node does not use it. -->
       <groupId>io.gramme</groupId>
       <artifactId>gramme-client</artifactId>
       <version>${project.version}</version>

@@ -1,5 +1,22 @@
 # shellcheck shell=bash
-# The load generator, for scripts that measure the development cluster. Source node.sh and cluster.sh first.
+# The measuring program and its load generator. Source node.sh first, and for the load generator also cluster.sh.
+
+# Sets BENCH_CLASSPATH. The program is no part of the distribution, but uses its libraries.
+require_measuring_program() {
+  require_distribution
+  [ -f "$ROOT/bench/target/classes/io/gramme/bench/Measure.class" ] \
+    || die "The measuring program is not built. Run in $ROOT: mvn -Dmaven.test.skip=true -pl server,bench -am package" 2
+  BENCH_CLASSPATH="$ROOT/bench/target/classes:$DIST/lib/*"
+}
+
+# Replaces this shell by a command of the measuring program: exec_measure HEAP COMMAND ARGUMENT...
+# The commands create little garbage. The serial collector leaves the cores to the nodes.
+exec_measure() {
+  local heap=$1
+  shift
+  common_flags
+  exec "$JAVA" "-Xmx$heap" "${JVM_FLAGS[0]}" -XX:+UseSerialGC -cp "$BENCH_CLASSPATH" io.gramme.bench.Measure "$@"
+}
 
 # Replaces this shell by a command of the load generator: exec_load bench|beside|NAME-bench OPTION... SCENARIO...
 # A background job thus has the pid of the generator, so that a script can stop it.

@@ -2,33 +2,15 @@
 # Functions of scripts that use the development cluster. Source node.sh first.
 
 # Directory of the cluster. n1, n2, ... in it are the run directories of the nodes.
-STATE=${GRAMME_DEV_STATE:-$ROOT/target/dev-cluster}
+STATE=$(dev_cluster_state)
 
 # Whether the cluster was started with --secure.
 is_secure() { [ -e "$STATE/secure" ]; }
-
-# If a node of the cluster runs, as after the demo, prints its address and the command that shows its ring.
-name_dev_cluster() {
-  local each option=''
-  for each in "$STATE"/n*; do
-    node_pid "$each" >/dev/null || continue
-    [ "$(node_url "$each")" = http://127.0.0.1:8098 ] || option=$(printf ' --run %q' "$each")
-    say "The ring of scripts/dev-cluster runs at $(node_url "$each"). To show it: $(command_name) status --cluster$option"
-    return
-  done
-}
 
 # Exports the user of a cluster that was started with --secure, unless the environment names one.
 export_cluster_user() {
   # shellcheck disable=SC1091
   if [ -z "${GRAMME_USER:-}" ] && [ -f "$STATE/env" ]; then . "$STATE/env"; fi
-}
-
-# Runs a command as the operator of a node, whatever user the environment names: as_operator RUN_DIR COMMAND...
-as_operator() {
-  local run=$1
-  shift
-  env -u GRAMME_NODE -u GRAMME_CA -u GRAMME_USER -u GRAMME_SECRET_FILE -u GRAMME_RING_KEY_FILE "GRAMME_RUN=$run" "$ROOT/scripts/gramme" "$@"
 }
 
 # Sets access to the options of load generators for a cluster that was started with --secure, or to none.

@@ -42,15 +42,6 @@ common_flags() {
   if stores_profiles; then JVM_FLAGS+=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching); fi
 }
 
-# Replaces this shell by a command of the measuring program: exec_measure HEAP COMMAND ARGUMENT...
-# The commands create little garbage. The serial collector leaves the cores to the nodes.
-exec_measure() {
-  local heap=$1
-  shift
-  common_flags
-  exec "$JAVA" "-Xmx$heap" "${JVM_FLAGS[0]}" -XX:+UseSerialGC -cp "$DIST/lib/*" io.gramme.bench.Measure "$@"
-}
-
 # Less than half of the defaults. The code of a request lies in many small methods. By default the optimizing compiler puts
 # hundreds of them into one, which costs more than half of its time and makes requests no faster.
 INLINING=(-XX:MaxInlineLevel=6 -XX:FreqInlineSize=150 -XX:InlineSmallCode=1000)

@@ -97,6 +97,9 @@ node_url() { if [ -s "$1/tls-dir" ]; then say "https://$(node_address "$1")"; el
 # Prints the run directory of commands without --run.
 default_run() { if [ -n "${GRAMME_RUN:-}" ]; then say "$GRAMME_RUN"; elif is_source_tree; then say "$ROOT/target/run"; else say "$ROOT/run"; fi; }
 
+# Prints the directory of the development cluster.
+dev_cluster_state() { say "${GRAMME_DEV_STATE:-$ROOT/target/dev-cluster}"; }
+
 # Prints the first word of commands for operators: "gramme" if the PATH finds this installation by that name.
 command_name() {
   local command

@@ -91,3 +91,10 @@ json_field() {
   grep -o "\"$1\"[[:space:]]*:[[:space:]]*\"\{0,1\}[^\",}]*" | head -n 1 \
     | sed 's/^"[^"]*"[[:space:]]*:[[:space:]]*"\{0,1\}//'
 }
+
+# Runs a command as the operator of a node, whatever user the environment names: as_operator RUN_DIR COMMAND...
+as_operator() {
+  local run=$1
+  shift
+  env -u GRAMME_NODE -u GRAMME_CA -u GRAMME_USER -u GRAMME_SECRET_FILE -u GRAMME_RING_KEY_FILE "GRAMME_RUN=$run" "$ROOT/scripts/gramme" "$@"
+}

@@ -16,21 +16,13 @@
     <fileSet>
       <directory>${project.basedir}/../scripts</directory>
       <outputDirectory>scripts</outputDirectory>
+      <!-- The other scripts need the source tree, or its development cluster. -->
+      <includes>
+        <include>gramme</include>
+        <include>lib/*.sh</include>
+      </includes>
       <excludes>
-        <!-- These need the source tree, or its development cluster. -->
-        <exclude>bench</exclude>
-        <exclude>compare</exclude>
-        <exclude>demo</exclude>
-        <exclude>dev-cluster</exclude>
-        <exclude>drill</exclude>
-        <exclude>measure-bulk</exclude>
-        <exclude>measure-listing</exclude>
-        <exclude>measure-mirror</exclude>
-        <exclude>measure-transfer</exclude>
-        <exclude>simulate</exclude>
-        <exclude>soak</exclude>
-        <exclude>ycsb</exclude>
-        <exclude>lib/build-released</exclude>
+        <exclude>lib/cluster.sh</exclude>
         <exclude>lib/secure.sh</exclude>
         <exclude>lib/tests.sh</exclude>
       </excludes>
@@ -56,7 +48,6 @@
         <!-- Pages in docs/ link to these. -->
         <include>CONTRIBUTING.md</include>
         <include>CHANGELOG.md</include>
-        <include>bench/scenarios.conf</include>
         <include>packaging/chart/**</include>
         <include>examples/clients/*.mjs</include>
         <include>examples/clients/*.py</include>

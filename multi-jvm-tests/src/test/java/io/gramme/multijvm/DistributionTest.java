@@ -51,10 +51,26 @@ final class DistributionTest {
   }
 
   @Test
+  void containsOnlyTheJarsOfTheProduct() throws IOException {
+    assertThat(files("lib"))
+        .map(jar -> jar.getFileName().toString().replaceFirst("-[0-9].*", ""))
+        .filteredOn(name -> name.startsWith("gramme-"))
+        .containsExactlyInAnyOrder(
+            "gramme-api",
+            "gramme-api-http",
+            "gramme-api-pb",
+            "gramme-api-redis",
+            "gramme-cli",
+            "gramme-client",
+            "gramme-node",
+            "gramme-server");
+  }
+
+  @Test
   void containsNoScriptThatNeedsTheSourceTree() throws IOException {
     Set<Path> sourced = new TreeSet<>();
     for (Path script : files("scripts")) {
-      assertThat(found("(is_source_tree \\|\\| die|mvn -B|require_running_nodes$)", script))
+      assertThat(found("(mvn -B|require_running_nodes$)", script))
           .as("%s", script)
           .isEmpty();
       for (String used : found(OTHER_SCRIPT, script))
