@@ -1,13 +1,12 @@
 package io.gramme.fuzz;
 
-import picocli.CommandLine;
-import io.gramme.bench.options.CannotStartException;
 import io.gramme.bench.options.NodeList;
 import io.gramme.bench.options.Protocol;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

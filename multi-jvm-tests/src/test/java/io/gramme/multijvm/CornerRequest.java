@@ -1,9 +1,9 @@
 package io.gramme.multijvm;
 
 import com.google.protobuf.MessageLite;
-import io.gramme.fuzz.FrameConnection;
 import io.gramme.bench.http.Node;
 import io.gramme.bench.pb.Frame;
+import io.gramme.fuzz.FrameConnection;
 import io.gramme.pb.frame.Code;
 import java.io.IOException;
 import java.io.UncheckedIOException;

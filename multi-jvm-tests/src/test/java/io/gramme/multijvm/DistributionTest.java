@@ -70,9 +70,7 @@ final class DistributionTest {
   void containsNoScriptThatNeedsTheSourceTree() throws IOException {
     Set<Path> sourced = new TreeSet<>();
     for (Path script : files("scripts")) {
-      assertThat(found("(mvn -B|require_running_nodes$)", script))
-          .as("%s", script)
-          .isEmpty();
+      assertThat(found("(mvn -B|require_running_nodes$)", script)).as("%s", script).isEmpty();
       for (String used : found(OTHER_SCRIPT, script))
         assertThat(FOLDER.resolve(used)).as("used by %s", script).exists();
       for (String library : found(SOURCED_LIBRARY, script)) sourced.add(FOLDER.resolve(library));

@@ -2,10 +2,10 @@ package io.gramme.multijvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.fuzz.FuzzReport;
-import io.gramme.fuzz.FuzzRun;
 import io.gramme.bench.http.Node;
 import io.gramme.bench.options.Protocol;
+import io.gramme.fuzz.FuzzReport;
+import io.gramme.fuzz.FuzzRun;
 import io.gramme.pb.frame.Code;
 import java.io.IOException;
 import java.util.List;
