@@ -21,11 +21,6 @@ public record HttpDate(long seconds) implements Comparable<HttpDate> {
   private static final int CENTURY = 100;
   private static final int MAX_YEARS_AHEAD = 50;
 
-  private static final String DAYS = "MonTueWedThuFriSatSun";
-  private static final String MONTHS = "JanFebMarAprMayJunJulAugSepOctNovDec";
-  private static final int NAME_LENGTH = 3;
-  private static final int MAX_FOUR_DIGITS = 9_999;
-
   private static final DateTimeFormatter PREFERRED =
       DateTimeFormatter.ofPattern("EEE, dd MMM uuuu HH:mm:ss 'GMT'", Locale.ENGLISH)
           .withZone(ZoneOffset.UTC);
@@ -93,27 +88,7 @@ public record HttpDate(long seconds) implements Comparable<HttpDate> {
 
   /** The date in the preferred format, for example {@code Mon, 23 Nov 2026 04:24:24 GMT}. */
   public String text() {
-    LocalDateTime time = LocalDateTime.ofEpochSecond(seconds, 0, ZoneOffset.UTC);
-    int year = time.getYear();
-    if (year < 0 || year > MAX_FOUR_DIGITS) return PREFERRED.format(Instant.ofEpochSecond(seconds));
-    // Each response to a read has a date, and the formatter takes a microsecond.
-    StringBuilder text = new StringBuilder(32);
-    appendName(DAYS, time.getDayOfWeek().getValue(), text).append(", ");
-    appendTwoDigits(time.getDayOfMonth(), text).append(' ');
-    appendName(MONTHS, time.getMonthValue(), text).append(' ');
-    appendTwoDigits(year / CENTURY, text);
-    appendTwoDigits(year % CENTURY, text).append(' ');
-    appendTwoDigits(time.getHour(), text).append(':');
-    appendTwoDigits(time.getMinute(), text).append(':');
-    return appendTwoDigits(time.getSecond(), text).append(" GMT").toString();
-  }
-
-  private static StringBuilder appendName(String names, int number, StringBuilder text) {
-    return text.append(names, (number - 1) * NAME_LENGTH, number * NAME_LENGTH);
-  }
-
-  private static StringBuilder appendTwoDigits(int number, StringBuilder text) {
-    return text.append((char) ('0' + number / 10)).append((char) ('0' + number % 10));
+    return PREFERRED.format(Instant.ofEpochSecond(seconds));
   }
 
   @Override

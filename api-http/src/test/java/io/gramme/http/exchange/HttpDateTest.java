@@ -3,9 +3,6 @@ package io.gramme.http.exchange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,17 +32,6 @@ class HttpDateTest {
       })
   void readsAllThreeFormats(String text, String time) {
     assertThat(read(text)).isEqualTo(time);
-  }
-
-  @Test
-  void writesEachSecondLikeTheFormatterOfJava() {
-    DateTimeFormatter expected =
-        DateTimeFormatter.ofPattern("EEE, dd MMM uuuu HH:mm:ss 'GMT'", Locale.ENGLISH)
-            .withZone(ZoneOffset.UTC);
-    // From the year 1 to the year 12000, with a step of 19 days and some hours.
-    for (long second = -62_135_000_000L; second < 316_000_000_000L; second += 1_654_321)
-      assertThat(new HttpDate(second).text())
-          .isEqualTo(expected.format(Instant.ofEpochSecond(second)));
   }
 
   @ParameterizedTest
