@@ -413,22 +413,17 @@ class DataDirectoryTest {
   }
 
   @Test
-  void selectsFirstEngineThatLoadsForNewDirectory() {
-    assertThat(EngineChoice.AUTO.resolve(data, Optional.empty(), kind -> true))
-        .isEqualTo(EngineKind.ROCKSDB);
-    assertThat(
-            EngineChoice.AUTO.resolve(data, Optional.empty(), kind -> kind != EngineKind.ROCKSDB))
-        .isEqualTo(EngineKind.LEVELDB_JNI);
+  void refusesDirectoryWhoseEngineDoesNotLoad() {
     assertThatThrownBy(
             () ->
                 EngineChoice.AUTO.resolve(
-                    data, Optional.empty(), kind -> kind == EngineKind.LEVELDB_JAVA))
-        .hasMessageContaining("move the directory to a machine where it loads");
+                    data, Optional.empty(), kind -> kind != EngineKind.ROCKSDB))
+        .hasMessageContainingAll("ROCKSDB", "set gramme.storage.engine to leveldb-jni");
     assertThatThrownBy(
             () ->
                 EngineChoice.AUTO.resolve(data, Optional.of(EngineKind.LEVELDB_JNI), kind -> false))
         .isInstanceOf(DirectoryRefusedException.class)
-        .hasMessageContaining("does not load");
+        .hasMessageContainingAll("does not load", "move the directory");
   }
 
   @Test

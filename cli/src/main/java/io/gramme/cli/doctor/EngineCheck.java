@@ -28,10 +28,9 @@ record EngineCheck(Path root, EngineChoice configured) {
     Path folder = Part.RECORDS.folderIn(root);
     try {
       Optional<EngineKind> recorded = new EngineMarker(folder).read();
-      if (recorded.isEmpty() && configured == EngineChoice.AUTO && EngineKind.ROCKSDB.isInstalled())
-        return Diagnosis.good(ENGINE, "The first start selects RocksDB, if its library loads.");
-      return diagnose(
-          configured.resolve(folder, recorded, EngineKind::isInstalled), recorded.isPresent());
+      if (recorded.isEmpty() && configured == EngineChoice.AUTO)
+        return Diagnosis.good(ENGINE, "The first start selects RocksDB.");
+      return diagnose(configured.resolve(folder, recorded, any -> true), recorded.isPresent());
     } catch (DirectoryRefusedException e) {
       return new Diagnosis(ENGINE, e.getMessage(), "The node does not start before that.");
     } catch (IOException e) {
@@ -59,8 +58,6 @@ record EngineCheck(Path root, EngineChoice configured) {
   }
 
   private String change(boolean hasData) {
-    if (!EngineKind.ROCKSDB.isInstalled())
-      return "It needs lib/rocksdbjni-*.jar, which is missing.";
     if (!hasData) return "Set gramme.storage.engine to auto.";
     String first =
         configured == EngineChoice.AUTO ? "Stop" : "Set gramme.storage.engine to auto, stop";

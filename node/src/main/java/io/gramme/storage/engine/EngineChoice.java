@@ -6,10 +6,7 @@ import java.util.function.Predicate;
 
 /** The configured engine. */
 public enum EngineChoice {
-  /**
-   * The engine that created the directory. For a new directory, RocksDB if it runs on this machine,
-   * and otherwise the native LevelDB.
-   */
+  /** The engine that created the directory. For a new directory, RocksDB. */
   AUTO,
   /** See {@link EngineKind#LEVELDB_JNI}. */
   LEVELDB_JNI,
@@ -32,7 +29,7 @@ public enum EngineChoice {
   public EngineKind resolve(
       Path directory, Optional<EngineKind> recorded, Predicate<EngineKind> runsHere) {
     EngineKind kind =
-        this == AUTO ? recorded.orElseGet(() -> best(runsHere)) : EngineKind.valueOf(name());
+        this == AUTO ? recorded.orElse(EngineKind.ROCKSDB) : EngineKind.valueOf(name());
     if (recorded.isPresent() && recorded.get() != kind)
       throw new DirectoryRefusedException(
           directory
@@ -56,14 +53,10 @@ public enum EngineChoice {
               + kind
               + ", but its library does not load on this machine; the log has the reason. Restore"
               + " its jar in lib/ if that is deleted, or "
-              + (recorded.isPresent() || this == AUTO
+              + (recorded.isPresent()
                   ? "move the directory to a machine where it loads."
-                  : "set gramme.storage.engine to auto."));
+                  : "set gramme.storage.engine to "
+                      + (kind == EngineKind.ROCKSDB ? "leveldb-jni." : "auto.")));
     return kind;
-  }
-
-  /** The journal needs the native LevelDB in any case. */
-  private static EngineKind best(Predicate<EngineKind> runsHere) {
-    return runsHere.test(EngineKind.ROCKSDB) ? EngineKind.ROCKSDB : EngineKind.LEVELDB_JNI;
   }
 }

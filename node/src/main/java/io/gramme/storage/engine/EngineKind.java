@@ -56,11 +56,6 @@ public enum EngineKind {
     };
   }
 
-  /** Whether the jar of the engine exists. Operators may delete that of RocksDB. */
-  public boolean isInstalled() {
-    return this != ROCKSDB || EngineKind.class.getResource("/org/rocksdb/RocksDB.class") != null;
-  }
-
   /**
    * Whether the engine runs on this machine. The call loads its library.
    *
@@ -68,10 +63,6 @@ public enum EngineKind {
    * @throws DirectoryRefusedException if no folder can hold the library and execute it
    */
   public boolean runsHere(Path directory) {
-    if (!isInstalled()) {
-      LOG.info("The jar of {} is missing in lib/", this);
-      return false;
-    }
     try {
       switch (this) {
         case LEVELDB_JNI -> NativeLibraries.loadLevelDb(directory);

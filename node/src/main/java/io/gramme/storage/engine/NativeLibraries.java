@@ -14,7 +14,7 @@ import org.rocksdb.util.Environment;
  *
  * <p>A {@link LinkageError} means that this machine cannot run the engine: its jar is deleted, or
  * has no library that fits. A {@link DirectoryRefusedException} means an obstacle that an operator
- * can remove, and that must not decide the engine of a directory.
+ * can remove.
  */
 final class NativeLibraries {
 
