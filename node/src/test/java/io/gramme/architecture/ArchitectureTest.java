@@ -181,6 +181,7 @@ class ArchitectureTest {
           "HintHost",
           "ActorHintHost",
           "RangeRepairEffects",
+          "BuffersByTarget",
           "TargetHints",
           "RecordFetch",
           "Host",

@@ -1,7 +1,6 @@
 package io.gramme.replica.hints;
 
 import io.gramme.cluster.liveness.Peers;
-import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.platform.admission.Admission;
@@ -15,22 +14,14 @@ import io.gramme.replica.hints.HintProtocol.StoreHint;
 import io.gramme.replica.hints.HintRules.ClusterView;
 import io.gramme.replica.hints.RangeRepairPlan.Range;
 import io.gramme.replica.vnode.Fences;
-import io.gramme.replica.vnode.RecordRules.Change;
 import io.gramme.replica.vnode.ThisNode;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
-import io.gramme.replica.vnode.protocol.VnodeProtocol.KeyRead;
-import io.gramme.replica.vnode.protocol.VnodeProtocol.MergeCause;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Refused;
-import io.gramme.storage.engine.StorageClosedException;
-import io.gramme.storage.engine.StoreDamagedException;
-import io.gramme.storage.files.StorageFailedException;
 import io.gramme.storage.records.DamagedHint;
 import io.gramme.storage.records.HintStore;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -45,7 +36,8 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
  * The actor that receives requests about hints, at a path that peers know (hinted handoff, Dynamo
- * §4.6). It starts one {@link HintBuffer} per target, and requests range repairs.
+ * §4.6). It passes them to the {@link BuffersByTarget}, the {@link HintReader} and the {@link
+ * RangeRepairs}, and keeps these informed of the ring and the peers.
  *
  * <p>It reads the disk in its own thread, so it must run on a dispatcher for blocking calls.
  */
@@ -56,9 +48,6 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
 
   /** The interval of {@link TickDue}. */
   public static final Duration TICK = Duration.ofMillis(500);
-
-  /** One commit adds at most this number of members. */
-  static final int MAX_UNKNOWN_TARGETS = 256;
 
   /** The commands from this node. Peers send {@link HintProtocol.Command}. */
   public sealed interface Command {}
@@ -122,9 +111,8 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
   private final HintBoard board;
   private final RangeRepairEffects repairEffects;
   private final RangeRepairs rangeRepairs;
-  private final Map<NodeId, ActorRef<HintBuffer.Command>> buffers = new HashMap<>();
-  private final Set<NodeId> uncounted = new HashSet<>();
-  private boolean isComplete = true;
+  private final BuffersByTarget buffers;
+  private final HintReader reader;
   private Peers peers = Peers.NONE;
   private Optional<Ring> ring = Optional.empty();
   private Optional<ClusterView> cluster = Optional.empty();
@@ -178,20 +166,9 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
             repairEffects,
             dependencies.rules().settings().scanEvery(),
             node.stats());
-    try {
-      uncounted.addAll(dependencies.store().targets());
-      uncounted.forEach(this::buffer);
-    } catch (StoreDamagedException | StorageFailedException | StorageClosedException e) {
-      context
-          .getLog()
-          .error(
-              "Cannot read the targets of the hints. Tombstones are not reaped until a restart"
-                  + " succeeds",
-              e);
-      isComplete = false;
-    }
+    this.buffers = new BuffersByTarget(dependencies, host, budget, board);
+    this.reader = new HintReader(dependencies, buffers.targets());
     board.setPendingRepairs(rangeRepairs.byTarget());
-    board.setCounting(isCounted(), !uncounted.isEmpty());
     dependencies.view().accept(board);
   }
 
@@ -214,7 +191,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
     HintProtocol.Command message = asked.message();
     if (message instanceof StoreHint storeHint) onStoreHint(storeHint);
     else if (message instanceof CreateHintedVersion create) onCreateHintedVersion(create);
-    else if (message instanceof GetHints getHints) onGetHints(getHints);
+    else if (message instanceof GetHints getHints) reader.read(getHints, getHints.replyTo()::tell);
     else if (message instanceof CountHints count) onCountHints(count);
     else onRequireRepair((RequireRepair) message);
     return this;
@@ -227,7 +204,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
       return;
     }
     budget.addHint(storeHint.partition());
-    buffer(storeHint.target()).tell(new HintBuffer.StoreRequested(storeHint));
+    buffers.of(storeHint.target()).tell(new HintBuffer.StoreRequested(storeHint));
   }
 
   private void onCreateHintedVersion(CreateHintedVersion create) {
@@ -237,79 +214,25 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
       return;
     }
     budget.addHint(create.partition());
-    buffer(create.target()).tell(new HintBuffer.CreateRequested(create));
+    buffers.of(create.target()).tell(new HintBuffer.CreateRequested(create));
   }
 
   /** The reason why this node stores no hint for a target; empty if it does. */
   private Optional<Reason> refusal(NodeId target, int partition, long stamp) {
-    if (ring.isEmpty() || !uncounted.isEmpty()) return Optional.of(Reason.OVERLOADED);
+    if (ring.isEmpty() || buffers.isCounting()) return Optional.of(Reason.OVERLOADED);
     boolean isInRing = partition >= 0 && partition < ring.get().partitions();
     if (!isInRing) return Optional.of(Reason.NO_SUCH_PARTITION);
     if (!dependencies.fences().acceptsHint(partition, stamp))
       return Optional.of(Reason.RING_CHANGED);
     if (!cluster.orElseThrow().takesHint(stamp)) return Optional.of(Reason.OVERLOADED);
-    return hasRoomFor(target, ring.get()) ? Optional.empty() : Optional.of(Reason.HINTS_FULL);
-  }
-
-  /**
-   * This ring may lack the target: the coordinator has a later one, or the target was removed by
-   * force and keeps its slot until the partition settles. Each target has an actor, so their number
-   * has a limit.
-   */
-  private boolean hasRoomFor(NodeId target, Ring known) {
-    return buffers.containsKey(target)
-        || known.participants().contains(target)
-        || buffers.size() < known.participants().size() + MAX_UNKNOWN_TARGETS;
+    return buffers.hasRoomFor(target, ring.get())
+        ? Optional.empty()
+        : Optional.of(Reason.HINTS_FULL);
   }
 
   private void refuse(long request, ActorRef<VnodeProtocol.Reply> replyTo, Reason reason) {
     node.stats().count(Metric.HINTS_REFUSED);
     replyTo.tell(new Refused(request, node.id(), reason));
-  }
-
-  private void onGetHints(GetHints getHints) {
-    if (node.isPast(getHints.deadlineMillis())) {
-      node.stats().count(Metric.EXPIRED_REQUESTS_DROPPED);
-      getHints.replyTo().tell(new Refused(getHints.request(), node.id(), Reason.DEADLINE_PASSED));
-      return;
-    }
-    dependencies
-        .store()
-        .reads()
-        .read(
-            () -> read(getHints),
-            getHints.replyTo()::tell,
-            why ->
-                getHints
-                    .replyTo()
-                    .tell(new Refused(getHints.request(), node.id(), Reason.of(why))));
-  }
-
-  private VnodeProtocol.Reply read(GetHints getHints) {
-    try {
-      LocalRecord merged = LocalRecord.NONE;
-      for (NodeId target : buffers.keySet()) {
-        Optional<HintStore.Hint> hint =
-            dependencies.store().get(target, getHints.partition(), getHints.key());
-        if (hint.isPresent()) merged = merged(merged, hint.get().record());
-      }
-      return merged.siblings().memoryBytes() > getHints.bytesLimit()
-          ? new Refused(getHints.request(), node.id(), Reason.ANSWER_TOO_LARGE)
-          : new KeyRead(getHints.request(), node.id(), merged.siblings(), merged.policy(), false);
-    } catch (StoreDamagedException e) {
-      return new Refused(getHints.request(), node.id(), Reason.RECORD_DAMAGED);
-    } catch (StorageFailedException | StorageClosedException e) {
-      return new Refused(getHints.request(), node.id(), Reason.STORE_FAILED);
-    }
-  }
-
-  private LocalRecord merged(LocalRecord first, LocalRecord second) {
-    var change =
-        dependencies
-            .rules()
-            .records()
-            .merge(first, second.siblings(), second.policy(), MergeCause.HANDOFF);
-    return change instanceof Change.Store store ? store.record() : first;
   }
 
   /**
@@ -322,14 +245,10 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
       return;
     }
     Optional<Ring> current = ring.filter(it -> it.participantsStamp() >= count.participantsStamp());
-    if (!isCounted() || current.isEmpty()) return;
+    if (!buffers.isCounted() || current.isEmpty()) return;
     dependencies.fences().excludeFormerMembers(current.get(), count.partition());
     long hints = budget.hintsIn(count.partition());
     count.replyTo().tell(new HintsCounted(count.request(), node.id(), hints));
-  }
-
-  private boolean isCounted() {
-    return isComplete && uncounted.isEmpty();
   }
 
   private void onRequireRepair(RequireRepair requireRepair) {
@@ -358,9 +277,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
   }
 
   private Behavior<Command> onTargetCounted(TargetCounted message) {
-    uncounted.remove(message.target());
-    isComplete &= message.isComplete();
-    board.setCounting(isCounted(), !uncounted.isEmpty());
+    buffers.onCounted(message);
     return this;
   }
 
@@ -398,7 +315,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
     long nowMillis = host.steadyMillis();
     cluster.ifPresent(view -> rangeRepairs.onTick(view, nowMillis));
     cluster
-        .filter(it -> it.isDeparting() && isCounted() && budget.isEmpty())
+        .filter(it -> it.isDeparting() && buffers.isCounted() && budget.isEmpty())
         .ifPresent(it -> dependencies.fences().onHintsDelivered(it.ring().id()));
     sendToBuffers();
     board.setPendingRepairs(rangeRepairs.byTarget());
@@ -406,8 +323,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
   }
 
   private void sendToBuffers() {
-    cluster.ifPresent(
-        view -> buffers.values().forEach(each -> each.tell(new HintBuffer.Tick(view, peers))));
+    cluster.ifPresent(view -> buffers.tellAll(new HintBuffer.Tick(view, peers)));
   }
 
   private void updateCluster() {
@@ -419,17 +335,5 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
                 cluster
                     .map(it -> it.with(known, reachable))
                     .orElseGet(() -> new ClusterView(node.id(), known, reachable)));
-  }
-
-  private ActorRef<HintBuffer.Command> buffer(NodeId target) {
-    ActorRef<HintBuffer.Command> known = buffers.get(target);
-    if (known != null) return known;
-    var given =
-        new HintBuffer.Dependencies(
-            dependencies, target, budget, board.add(target), board, host.self());
-    if (!uncounted.contains(target)) given.usage().onNothingToCount();
-    ActorRef<HintBuffer.Command> buffer = host.startBuffer(its -> HintBuffer.create(given, its));
-    buffers.put(target, buffer);
-    return buffer;
   }
 }

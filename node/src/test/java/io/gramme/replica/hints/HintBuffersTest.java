@@ -371,8 +371,8 @@ class HintBuffersTest {
       storeHint(new NodeId("new" + stored), 1, "milk", soon());
       reply = reply();
     } while (reply instanceof VnodeProtocol.Stored
-        && ++stored < 2 * HintBuffers.MAX_UNKNOWN_TARGETS);
-    assertThat(stored).isGreaterThanOrEqualTo(HintBuffers.MAX_UNKNOWN_TARGETS);
+        && ++stored < 2 * BuffersByTarget.MAX_UNKNOWN_TARGETS);
+    assertThat(stored).isGreaterThanOrEqualTo(BuffersByTarget.MAX_UNKNOWN_TARGETS);
     assertThat(reply).isEqualTo(new Refused(1, ANN, Reason.HINTS_FULL));
     storeHint(BOB, 1, "milk", soon());
     assertThat(reply()).isInstanceOf(VnodeProtocol.Stored.class);
