@@ -114,7 +114,7 @@ class DataTypesTest {
     assertThat(
             update("maps", "refused", "{\"update\":{\"" + "n".repeat(70_000) + "_counter\":1}}")
                 .body())
-        .contains("column 12: the name is too long");
+        .contains("a name at most 50000 characters");
   }
 
   @Test

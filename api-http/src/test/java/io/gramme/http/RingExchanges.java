@@ -120,7 +120,7 @@ final class RingExchanges {
             changes,
             "{\"change\":\"leave\",\"node\":\"n\\n1\"}",
             "\"node\" has at most 300 characters"),
-        invalid(create, "{\"members\":[\"\\ud800\"]}", "column 14: an unpaired surrogate"),
+        invalid(create, "{\"members\":[\"\\ud800\"]}", "column 13: an unpaired surrogate"),
         invalid(create, "{\"members\":[\"\\u00e4\"]}", "\"members\" has at most"),
         invalid(create, "{\"members\":[],\"members\":[]}", "a name stands more than once"),
         invalid(changes, "{\"change\":\"leave\",\"node\":\"a b\"}", "'a b' is not a node id"),

@@ -23,6 +23,8 @@ import java.util.Optional;
  */
 public record Json(Object tree) {
 
+  static final int MAX_NAME_CHARACTERS = 50_000;
+  private static final int MAX_DIGITS = 40;
   private static final int MAX_DEPTH = 32;
 
   /** Two levels for each nested map, and two for its content. */
@@ -42,8 +44,8 @@ public record Json(Object tree) {
         .setStreamReadConstraints(
             StreamReadConstraints.builder()
                 .maxNestingDepth(maxDepth)
-                .maxNumberLength(JsonSyntax.MAX_DIGITS)
-                .maxNameLength(JsonSyntax.MAX_NAME_CHARACTERS)
+                .maxNumberLength(MAX_DIGITS)
+                .maxNameLength(MAX_NAME_CHARACTERS)
                 .build());
     return mapper;
   }
@@ -123,13 +125,6 @@ public record Json(Object tree) {
   }
 
   private static Object parse(Blob bytes, JsonMapper mapper) {
-    JsonText text = JsonText.decode(bytes.bytes());
-    JsonSyntax.check(text, mapper.getFactory().streamReadConstraints().getMaxNestingDepth());
-    try {
-      return mapper.readValue(text.characters(), Object.class);
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(
-          "the JSON has a text that is too long, or too many names with one hash", e);
-    }
+    return new StrictJson(JsonText.decode(bytes.bytes()), mapper).value();
   }
 }

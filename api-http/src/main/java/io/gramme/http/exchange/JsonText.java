@@ -55,16 +55,9 @@ record JsonText(String characters) {
 
   /** The error for a place in the text. Lines and columns count from 1, as in editors. */
   IllegalArgumentException errorAt(int index, String cause) {
-    int line = 1;
-    int lineStart = 0;
-    for (int at = 0; at < index; at++) {
-      char c = characters.charAt(at);
-      if (c == '\n' || c == '\r' && !characters.startsWith("\n", at + 1)) {
-        line++;
-        lineStart = at + 1;
-      }
-    }
-    int column = characters.codePointCount(lineStart, index) + 1;
+    String[] lines = characters.substring(0, index).split("\r\n?|\n", -1);
+    int line = lines.length;
+    int column = lines[line - 1].codePointCount(0, lines[line - 1].length()) + 1;
     return new IllegalArgumentException(
         "invalid JSON at line " + line + ", column " + column + ": " + cause);
   }
