@@ -75,7 +75,7 @@ final class BackupUpload {
     meter.end();
     return new UploadReport(
         backups.coverage(),
-        backups.leftOutSentences(),
+        backups.leftOut().sentences(),
         backups.users(),
         changes,
         inBackups,

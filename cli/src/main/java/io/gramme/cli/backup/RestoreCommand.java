@@ -317,7 +317,7 @@ public final class RestoreCommand {
         new DeleteChecks(ring, new RingRecords(session, retries), has(FORCE), this::warn);
     deletes.requireOtherRing(selection, sender);
     try (BackupSet backups = open(selection)) {
-      backups.warnings().forEach(this::warn);
+      backups.leftOut().warnings().forEach(this::warn);
       List<String> consistent = backups.catalog().consistentTypes();
       if (!consistent.isEmpty()) warn(INTO_RISK.formatted(Names.first(consistent)));
       if (backups.catalog().hasFeeds()) warn(FEEDS_INTO);

@@ -97,8 +97,8 @@ final class VerifyCommand {
           backups.backups(),
           damaged,
           Stream.concat(
-                  backups.leftOutSentences().stream(),
-                  backups.warnings().stream().map(it -> "Warning: " + it))
+                  backups.leftOut().sentences().stream(),
+                  backups.leftOut().warnings().stream().map(it -> "Warning: " + it))
               .toList(),
           backups.catalog(),
           backups.coverage(),

@@ -38,7 +38,7 @@ record BackupNotes(BackupSet backups, BackupCoverage coverage) {
     List<String> lines = new ArrayList<>();
     lines.add("Nothing was exported: the backups can lack keys of " + Names.first(uncovered) + ".");
     lines.addAll(coverage.sentences());
-    lines.addAll(backups.leftOutSentences());
+    lines.addAll(backups.leftOut().sentences());
     lines.add("Name the backups of all members from one run of backup --all, or other buckets.");
     throw new StoppedException(
         NodeResponse.Exit.REFUSED, String.join(System.lineSeparator(), lines));
@@ -47,7 +47,7 @@ record BackupNotes(BackupSet backups, BackupCoverage coverage) {
   /** The time comes first: the newest backups can be later than a mistake. */
   List<String> sentences() {
     List<String> sentences = new ArrayList<>(List.of(time()));
-    sentences.addAll(backups.leftOutSentences());
+    sentences.addAll(backups.leftOut().sentences());
     if (!coverage.membersWithoutBackup().isEmpty())
       sentences.add(
           "Warning: the export lacks any write that only the members without a backup store: %s."

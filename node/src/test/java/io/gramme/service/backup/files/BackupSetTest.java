@@ -245,7 +245,7 @@ class BackupSetTest {
     Path eve = backUp("eve", EngineChoice.AUTO, node -> node.putRange(0, 2, Value.text("old")));
     try (BackupSet set = open()) {
       assertThat(contents(set).keySet()).containsExactly(Cart.key(0));
-      assertThat(set.leftOutSentences())
+      assertThat(set.leftOut().sentences())
           .singleElement()
           .asString()
           .contains("name " + eve.getParent());
@@ -253,7 +253,7 @@ class BackupSetTest {
     for (Path named : List.of(eve, eve.getParent(), eve.getParent().resolve(".")))
       try (BackupSet set = open(named)) {
         assertThat(contents(set)).hasSize(2);
-        assertThat(set.leftOutSentences()).isEmpty();
+        assertThat(set.leftOut().sentences()).isEmpty();
         assertThat(set.coverage().sentences()).anyMatch(each -> each.matches(".*eve.*can return."));
       }
   }
@@ -301,11 +301,14 @@ class BackupSetTest {
 
     try (BackupSet set = open()) {
       assertThat(contents(set)).isEmpty();
-      assertThat(set.leftOutSentences()).singleElement().asString().contains(old.toString());
+      assertThat(set.leftOut().sentences()).singleElement().asString().contains(old.toString());
     }
     try (BackupSet set = open(old)) {
       assertThat(contents(set)).hasSize(1);
-      assertThat(set.warnings()).singleElement().asString().contains("deleted keys can return");
+      assertThat(set.leftOut().warnings())
+          .singleElement()
+          .asString()
+          .contains("deleted keys can return");
     }
   }
 
