@@ -119,6 +119,7 @@ final class FakeStore implements AutoCloseable {
   private static void get(HttpExchange exchange, SortedMap<Integer, String> siblings)
       throws IOException {
     if (siblings.isEmpty()) {
+      exchange.getResponseHeaders().set("X-Gramme-Reason", "not_found");
       answer(exchange, 404, "not found\n");
       return;
     }

@@ -50,6 +50,7 @@ final class MemoryNode implements AutoCloseable {
       answer(exchange, 204, NOTHING);
     } else {
       byte[] value = values.getOrDefault(path, NOTHING);
+      if (value.length == 0) exchange.getResponseHeaders().set("X-Gramme-Reason", "not_found");
       answer(exchange, value.length == 0 ? 404 : 200, value);
     }
   }
