@@ -5,7 +5,7 @@ import io.gramme.core.causality.Context;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.causality.LocalRecord.Write;
-import io.gramme.core.causality.RequestMarks;
+import io.gramme.core.causality.RequestEntries;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.StateEdit;
 import io.gramme.core.datatypes.Operation;
@@ -253,7 +253,7 @@ public final class MemoryStore implements KeyValue {
     return before
         .update(
             new LocalRecord.Update(
-                update.type(), edit, seen.seen(), clock.now(), dot -> RequestMarks.NONE),
+                update.type(), edit, seen.seen(), clock.now(), dot -> RequestEntries.NONE),
             1,
             actors::nextLong)
         .record();

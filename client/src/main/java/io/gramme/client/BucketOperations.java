@@ -198,16 +198,16 @@ final class BucketOperations<T> {
   }
 
   private Optional<Response> conditionalWrite(Condition condition, Name key, EncodedWrite value) {
-    WriteMark mark = WriteMark.random();
+    WriteTag tag = WriteTag.random();
     List<Header> headers = headers(value, condition.headers());
-    headers.add(new BasicHeader(WriteMark.HEADER, mark.text()));
+    headers.add(new BasicHeader(WriteTag.HEADER, tag.text()));
     Response response = send("PUT", key, readingAndWriting(), headers, value.body(), true);
     boolean hasFailed = response.status() == HttpStatus.SC_PRECONDITION_FAILED;
     // An ordinary read also returns a write that lacks its quorum. A node brings the key to its
     // quorum before it returns 412 to a repeat.
     if (response.isRepeated() && response.status() / 100 != 2)
       return Optional.of(
-          evidence(key, read -> (hasFailed || read.isConsistent()) && mark.isOn(read, value)));
+          evidence(key, read -> (hasFailed || read.isConsistent()) && tag.isOn(read, value)));
     if (hasFailed) return Optional.empty();
     requireSuccess(response);
     return Optional.of(response);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Conditional writes whose condition fails or whose response is lost. */
 class ConditionalWriteTest {
 
-  private static final String MARK = "X-Riak-Meta-Gramme-Write";
+  private static final String TAG = "X-Riak-Meta-Gramme-Write";
   private static final Answer FAILED = Answer.error(412, "changed");
 
   private final FakeNode ann = FakeNode.start();
@@ -66,7 +66,7 @@ class ConditionalWriteTest {
     ann.answering(
         asked -> {
           if (asked.method().equals("GET")) return siblings("another", stored.get());
-          return stored.compareAndSet(null, sent(MARK)) ? FakeNode.CUT : FAILED;
+          return stored.compareAndSet(null, sent(TAG)) ? FakeNode.CUT : FAILED;
         });
     assertThat(notes.putIfAbsent("monday", "milk")).isTrue();
     assertThat(ann.asked).extracting(Asked::method).containsExactly("PUT", "PUT", "GET");
@@ -79,16 +79,16 @@ class ConditionalWriteTest {
     ann.answering(
         asked -> {
           if (asked.method().equals("GET")) return siblings(stored.get());
-          return stored.compareAndSet(null, sent(MARK)) ? FakeNode.CUT : Answer.of(500, "failed\n");
+          return stored.compareAndSet(null, sent(TAG)) ? FakeNode.CUT : Answer.of(500, "failed\n");
         });
     assertThatExceptionOfType(UnavailableException.class)
         .isThrownBy(() -> notes.putIfAbsent("monday", "milk"))
         .matches(UnavailableException::mayHaveSucceeded);
   }
 
-  private static Answer siblings(String... marks) {
+  private static Answer siblings(String... tags) {
     StringBuilder body = new StringBuilder();
-    for (String each : marks) body.append("\r\n--X\r\n" + MARK + ": " + each + "\r\n\r\nmilk");
+    for (String each : tags) body.append("\r\n--X\r\n" + TAG + ": " + each + "\r\n\r\nmilk");
     return Answer.of(300, body.append("\r\n--X--\r\n").toString())
         .with("Content-Type", "multipart/mixed; boundary=X")
         .with("X-Riak-Vclock", "both");
@@ -96,7 +96,7 @@ class ConditionalWriteTest {
 
   @Test
   void mayHaveSucceededWhenAnotherWriteFollowedLostResponse() {
-    ann.answering(FakeNode.CUT, FAILED, Answer.of(200, "milk").with(MARK, "another"));
+    ann.answering(FakeNode.CUT, FAILED, Answer.of(200, "milk").with(TAG, "another"));
     assertThatExceptionOfType(UnavailableException.class)
         .isThrownBy(() -> notes.putIfAbsent("monday", "milk"))
         .matches(UnavailableException::mayHaveSucceeded);

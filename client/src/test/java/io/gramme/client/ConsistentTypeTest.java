@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Writes to a consistent type that meet conflicts, refusals and lost responses. */
 class ConsistentTypeTest {
 
-  private static final String MARK = "X-Riak-Meta-Gramme-Write";
+  private static final String TAG = "X-Riak-Meta-Gramme-Write";
   private static final Answer ABSENT =
       consistent(404, "not found\n")
           .with("X-Gramme-Reason", "not_found")
@@ -37,7 +37,7 @@ class ConsistentTypeTest {
   /** The last word of {@code X-Gramme-Write} in each write. */
   private final List<String> attempts = new CopyOnWriteArrayList<>();
 
-  private volatile String mark = "";
+  private volatile String tag = "";
 
   @AfterEach
   void stop() {
@@ -79,7 +79,7 @@ class ConsistentTypeTest {
   }
 
   @Test
-  void mayHaveSucceededWhenReadForMarkFails() {
+  void mayHaveSucceededWhenReadForTagFails() {
     script(UNKNOWN, NOT_REPEATED, UNCHANGED);
     assertUnknown(() -> names.putIfAbsent("k", "b"));
   }
@@ -184,10 +184,10 @@ class ConsistentTypeTest {
   }
 
   @Test
-  void findsRevisionOfOwnWriteByMarkAndValue() {
-    script(() -> value("h1", 7).with(MARK, mark), ABSENT, UNKNOWN, NOT_REPEATED);
+  void findsRevisionOfOwnWriteByTagAndValue() {
+    script(() -> value("h1", 7).with(TAG, tag), ABSENT, UNKNOWN, NOT_REPEATED);
     assertThat(names.createAtomically("k", "h1").orElseThrow().revision()).isEqualTo(7);
-    script(() -> value("h2", 9).with(MARK, mark), ABSENT, UNKNOWN, NOT_REPEATED);
+    script(() -> value("h2", 9).with(TAG, tag), ABSENT, UNKNOWN, NOT_REPEATED);
     assertUnknown(() -> names.createAtomically("k", "h1"));
   }
 
@@ -207,7 +207,7 @@ class ConsistentTypeTest {
         asked -> {
           if (!asked.method().equals("GET")) {
             attempts.add(ann.headers.getFirst("X-Gramme-Write").split(" ")[2]);
-            mark = ann.headers.getOrDefault(MARK, List.of("")).get(0);
+            tag = ann.headers.getOrDefault(TAG, List.of("")).get(0);
           }
           int turn = ann.asked.size() - 1 - before;
           return turn < turns.length ? turns[turn] : afterwards.get();

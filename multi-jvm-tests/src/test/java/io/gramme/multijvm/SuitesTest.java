@@ -60,7 +60,7 @@ class SuitesTest {
         .isEqualTo(SHARDS);
   }
 
-  /** The text between two marks in a file of the project. */
+  /** The text between two delimiters in a file of the project. */
   private static String between(String file, String before, String after) {
     try {
       String text = Files.readString(Path.of("..", file));

@@ -1,7 +1,7 @@
 package io.gramme.node;
 
 import io.gramme.service.NodeView;
-import io.gramme.storage.journal.PartialMark;
+import io.gramme.storage.journal.PartialJournal;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -14,17 +14,17 @@ final class CatalogProgress {
   private static final Logger LOG = LoggerFactory.getLogger(CatalogProgress.class);
 
   private final NodeView view;
-  private final PartialMark mark;
+  private final PartialJournal partial;
   private final Executor blocking;
   private final CompletableFuture<Void> complete = new CompletableFuture<>();
 
-  CatalogProgress(NodeView view, PartialMark mark, Executor blocking) {
+  CatalogProgress(NodeView view, PartialJournal partial, Executor blocking) {
     this.view = view;
-    this.mark = mark;
+    this.partial = partial;
     this.blocking = blocking;
   }
 
-  /** The journal has no ring. Earlier versions set no mark for it. */
+  /** The journal has no ring. Earlier versions do not mark it as partial. */
   void onNoRing() {
     blocking.execute(this::store);
   }
@@ -47,8 +47,8 @@ final class CatalogProgress {
   private synchronized void store() {
     boolean isComplete = isComplete();
     try {
-      if (isComplete) mark.clear();
-      else mark.set();
+      if (isComplete) partial.clear();
+      else partial.set();
     } catch (IOException e) {
       LOG.error("Cannot record whether the journal is complete: {}", e.toString());
     }

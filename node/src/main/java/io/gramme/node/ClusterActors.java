@@ -20,7 +20,7 @@ import io.gramme.core.model.Endpoint;
 import io.gramme.core.ring.Ring;
 import io.gramme.replica.vnode.Fences;
 import io.gramme.replica.vnode.ThisNode;
-import io.gramme.storage.UnusedMark;
+import io.gramme.storage.UnusedFlag;
 import io.gramme.storage.journal.JournalCopy;
 import io.gramme.storage.journal.JournalRoom;
 import java.util.SortedMap;
@@ -106,7 +106,7 @@ final class ClusterActors {
             new RingKeeperListener(
                 dependencies.view().reports(),
                 guardian,
-                new UnusedMark(dependencies.settings().dataDirectory()))));
+                new UnusedFlag(dependencies.settings().dataDirectory()))));
   }
 
   Behavior<RingGossip.Command> ringGossip(ActorRef<RingProtocol.Command> ring, ComparedDisk disk) {

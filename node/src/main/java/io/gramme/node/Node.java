@@ -26,7 +26,7 @@ import io.gramme.storage.HintDirectory;
 import io.gramme.storage.convert.ConversionRemains;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.journal.ControlJournal;
-import io.gramme.storage.journal.PartialMark;
+import io.gramme.storage.journal.PartialJournal;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
@@ -121,7 +121,7 @@ public final class Node {
             directory,
             hints,
             journal.isWhole()
-                && !new PartialMark(settings.dataDirectory())
+                && !new PartialJournal(settings.dataDirectory())
                     .requiresConfirmation(peerClients.tls().isPresent()),
             view,
             new NodeStats(System.nanoTime(), settings.requests().slowAbove()),

@@ -49,7 +49,7 @@ import io.gramme.service.feed.FeedCoordinator;
 import io.gramme.service.query.QueryCoordinator;
 import io.gramme.storage.DamageRestarts;
 import io.gramme.storage.DataDirectory;
-import io.gramme.storage.journal.PartialMark;
+import io.gramme.storage.journal.PartialJournal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -186,7 +186,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     Executor blocking = context.getSystem().dispatchers().lookup(BLOCKING);
     catalogs =
         new CatalogProgress(
-            dependencies.view(), new PartialMark(settings.dataDirectory()), blocking);
+            dependencies.view(), new PartialJournal(settings.dataDirectory()), blocking);
     SharedParts shared = SharedParts.of(dependencies);
     var data = new DataActors(dependencies, shared);
     var background = new AdmissionActors(dependencies, shared.node());

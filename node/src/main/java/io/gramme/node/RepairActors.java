@@ -147,7 +147,8 @@ final class RepairActors {
             () ->
                 dependencies.view().catalog().filter(BucketCatalog::hasConsistentTypes).isPresent(),
             dependencies.view()::maxReplicas,
-            (of, partition, mark) -> ring.tell(new RingProtocol.PublishMark(of, partition, mark)),
+            (of, partition, reached) ->
+                ring.tell(new RingProtocol.PublishProgress(of, partition, reached)),
             dependencies.view().reports()::publishTransfers));
   }
 }

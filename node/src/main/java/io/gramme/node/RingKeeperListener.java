@@ -6,13 +6,13 @@ import io.gramme.cluster.ringstate.RingKeeper;
 import io.gramme.cluster.ringstate.RingState;
 import io.gramme.core.ring.Ring;
 import io.gramme.service.NodeReports;
-import io.gramme.storage.UnusedMark;
+import io.gramme.storage.UnusedFlag;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Passes the reports of the {@link RingKeeper} on to the rest of the node. */
 record RingKeeperListener(
-    NodeReports reports, ActorRef<NodeGuardian.Command> guardian, UnusedMark unused)
+    NodeReports reports, ActorRef<NodeGuardian.Command> guardian, UnusedFlag unused)
     implements RingKeeper.Listener {
 
   @Override

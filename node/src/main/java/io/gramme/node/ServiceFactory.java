@@ -39,7 +39,7 @@ import io.gramme.service.ring.RingAdminService;
 import io.gramme.service.ring.TransferService;
 import io.gramme.service.security.Access;
 import io.gramme.service.security.AccessService;
-import io.gramme.service.security.FounderMark;
+import io.gramme.service.security.FounderFlag;
 import io.gramme.service.security.NodeLevels;
 import io.gramme.service.security.ProtectionUpkeep;
 import io.gramme.service.security.SteppedNodeLevels;
@@ -156,8 +156,8 @@ final class ServiceFactory {
   }
 
   ProtectionUpkeep upkeep(Access access, NodeLevels nodes, Admin admin) {
-    FounderMark mark = FounderMark.in(settings.dataDirectory());
-    return new ProtectionUpkeep(view, access, nodes, mark, admin::hints);
+    FounderFlag founder = FounderFlag.in(settings.dataDirectory());
+    return new ProtectionUpkeep(view, access, nodes, founder, admin::hints);
   }
 
   RingAdmin ringAdmin(Admin admin, OverviewService overview, ProtectionUpkeep upkeep) {

@@ -10,7 +10,7 @@ import java.time.Duration;
  */
 public interface Worker {
 
-  /** The ring was read from disk, or the ring or a transfer mark has changed. */
+  /** The ring was read from disk, or the ring or its transfer progress has changed. */
   void onRing(Ring ring);
 
   /** The reachable peers or their addresses have changed. */

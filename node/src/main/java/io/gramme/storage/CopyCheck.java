@@ -21,7 +21,7 @@ public final class CopyCheck {
       "the disk is a snapshot, and lacks writes that this node has stored since";
 
   private final Path root;
-  private final DirectoryMarks marks;
+  private final DirectoryFiles files;
   private final FullRepairs repairs;
   private final LostDataFile lostData;
   private final SyncMarks syncMarks;
@@ -35,13 +35,13 @@ public final class CopyCheck {
    */
   CopyCheck(
       Path root,
-      DirectoryMarks marks,
+      DirectoryFiles files,
       FullRepairs repairs,
       SyncMarks syncMarks,
       int previousStart,
       int exceededStart) {
     this.root = root;
-    this.marks = marks;
+    this.files = files;
     this.repairs = repairs;
     this.lostData = repairs.lostData();
     this.syncMarks = syncMarks;
@@ -58,7 +58,7 @@ public final class CopyCheck {
    * @return whether the directory is such a copy; then the node restarts
    */
   public boolean repairIfCopied(long knownStart, long knownMark) {
-    synchronized (marks) {
+    synchronized (files) {
       // A ring that is restored as a whole knows the start 1 of each member.
       if (!isRestoredAtStart || knownStart > 1) lostData.onKnownStart(knownStart);
       // The previous start has already requested the repair for the start that this one exceeds.
@@ -68,12 +68,12 @@ public final class CopyCheck {
         lostData.record();
       boolean isOurs =
           knownStart <= Math.max(previousStart, exceededStart)
-              || knownStart >= marks.identity().startCount();
+              || knownStart >= files.identity().startCount();
       if (previousStart == 0 || isOurs && !syncMarks.lacks(knownMark)) return false;
       String reason = isOurs ? SNAPSHOT : String.format(COPIED, knownStart);
       LOG.error("{}: {}", root, reason);
       try {
-        marks.apply(Loss.OLDER_COPY, reason);
+        files.apply(Loss.OLDER_COPY, reason);
         lostData.record();
         // Otherwise the next start would count as a snapshot again.
         syncMarks.raise();
@@ -91,9 +91,9 @@ public final class CopyCheck {
    * @return false if no count can exceed it
    */
   public boolean exceedStart(long knownStart) {
-    synchronized (marks) {
+    synchronized (files) {
       if (knownStart > KnownStartFile.MAX_COUNT) return false;
-      int count = marks.identity().startCount();
+      int count = files.identity().startCount();
       LOG.warn(
           "The ring knows start {} of this node, and this is start {}. A clock is or was wrong, or"
               + " another process has started with this id. Restarting with a higher count",
@@ -101,7 +101,7 @@ public final class CopyCheck {
           count);
       try {
         // A start has one reason, and that of an empty or restored directory must stay.
-        marks.apply(
+        files.apply(
             Loss.OLDER_COPY,
             repairs.reasons().getOrDefault(count, String.format(COPIED, knownStart)));
         new KnownStartFile(root).write((int) knownStart);

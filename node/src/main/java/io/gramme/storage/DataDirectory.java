@@ -51,9 +51,9 @@ import org.slf4j.LoggerFactory;
  * after a clean, synced close. It changes at any other start, when damage is found, and when the
  * engine fails a write.
  *
- * <p>The order of writes ensures this whenever the process or the machine stops. The clean mark is
+ * <p>The order of writes ensures this whenever the process or the machine stops. The clean flag is
  * removed and synced before the engine opens. It is set after the engine is flushed, synced and
- * closed. One small file contains both the mark and the incarnation.
+ * closed. One small file contains both the flag and the incarnation.
  *
  * <p><b>To create a version, read the record first and {@link #incarnation} after it.</b> A failed
  * write changes the incarnation before reads return the older record. In this order, a record that
@@ -223,7 +223,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Sets the {@link UnusedMark} for this start, if the directory is new or had it at the last. The
+   * Sets the {@link UnusedFlag} for this start, if the directory is new or had it at the last. The
    * caller must clear it before the directory receives data.
    */
   public void markIfUnused() {

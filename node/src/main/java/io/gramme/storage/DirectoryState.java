@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The state of an open data directory beside its database. It recognizes each {@link Loss}, at the
- * start and later, and applies it to the {@link DirectoryMarks}.
+ * start and later, and applies it to the {@link DirectoryFiles}.
  *
  * <p>A repair is recorded before the identity that would hide its cause. After a crash between the
  * two, the repair is still pending. Likewise, the permit is revoked before a loss takes effect.
@@ -42,7 +42,7 @@ final class DirectoryState implements DamageReporter {
   record Start(Naming naming, int firstStart, boolean isLasting, BootId boot) {}
 
   private final Path root;
-  private final DirectoryMarks marks;
+  private final DirectoryFiles files;
   private final OutdatedData outdated;
   private final ReapMarkFile reapMark;
   private final SyncMarks syncMarks;
@@ -76,8 +76,8 @@ final class DirectoryState implements DamageReporter {
     this.past = previous.past();
     this.previousStart = before.map(Identity::startCount).orElse(0);
     int exceededStart = new KnownStartFile(root).read();
-    LongSupplier newId = () -> DirectoryMarks.newId(randomness);
-    this.isUnused = new UnusedMark(root).isUnused();
+    LongSupplier newId = () -> DirectoryFiles.newId(randomness);
+    this.isUnused = new UnusedFlag(root).isUnused();
     NodeId node = start.naming().name(recorded.map(Identity::node));
     // Copies of one unused directory, as in the image of a machine, must differ under their new
     // ids.
@@ -91,28 +91,28 @@ final class DirectoryState implements DamageReporter {
             false,
             past == Database.Past.SUSPECT,
             start.boot());
-    this.marks = new DirectoryMarks(root, identity, identity.startCount(), randomness);
+    this.files = new DirectoryFiles(root, identity, identity.startCount(), randomness);
     this.syncMarks = new SyncMarks(root, directoryId(), identity.startCount());
     Optional<Loss> loss = previous.loss(database);
-    if (loss.isPresent()) marks.apply(loss.get(), aside.orElse(previous.repairReason()));
-    marks.writeIdentity();
+    if (loss.isPresent()) files.apply(loss.get(), aside.orElse(previous.repairReason()));
+    files.writeIdentity();
     this.portOffset =
         new PortFile(root)
             .advance(recorded.map(Identity::startCount).orElse(identity.startCount() - 1));
     new KnownStartFile(root).delete();
     if (aside.isPresent()) outdated.finish();
-    this.repairs = new FullRepairs(root, marks, keptData);
-    this.copies = new CopyCheck(root, marks, repairs, syncMarks, previousStart, exceededStart);
+    this.repairs = new FullRepairs(root, files, keptData);
+    this.copies = new CopyCheck(root, files, repairs, syncMarks, previousStart, exceededStart);
     this.indexSeries = recordIndexSeries(loss);
     // The identity does not hide these two causes, so a start that ends here finds them again.
     if (past == Database.Past.SUSPECT) apply(Loss.EARLIER_DAMAGE);
-    if (past == Database.Past.CRASHED && !marks.secureVotes()) apply(Loss.CHANGED_LAST_WRITE);
+    if (past == Database.Past.CRASHED && !files.secureVotes()) apply(Loss.CHANGED_LAST_WRITE);
   }
 
   private IndexSeries recordIndexSeries(Optional<Loss> loss) throws IOException {
-    marks.deleteFormerIndexSeries();
-    DurableFile seriesFile = marks.indexSeriesFile();
-    int count = marks.identity().startCount();
+    files.deleteFormerIndexSeries();
+    DurableFile seriesFile = files.indexSeriesFile();
+    int count = files.identity().startCount();
     IndexSeries series;
     if (past == Database.Past.NEW) series = IndexSeries.ofEmpty(count);
     else if (loss.filter(it -> it.voids(Loss.Guarantee.INDEXES)).isPresent())
@@ -164,7 +164,7 @@ final class DirectoryState implements DamageReporter {
 
   void markIfUnused() {
     try {
-      if (isUnused) new UnusedMark(root).set(identity());
+      if (isUnused) new UnusedFlag(root).set(identity());
     } catch (IOException e) {
       LOG.warn("Cannot mark {} as unused, so it keeps its id: {}", root, e.toString());
     }
@@ -184,8 +184,8 @@ final class DirectoryState implements DamageReporter {
   }
 
   Identity identity() {
-    synchronized (marks) {
-      return marks.identity();
+    synchronized (files) {
+      return files.identity();
     }
   }
 
@@ -207,11 +207,11 @@ final class DirectoryState implements DamageReporter {
 
   /** The current incarnation, never 0. */
   long incarnation() {
-    return marks.incarnation();
+    return files.incarnation();
   }
 
   StartValidity validity() {
-    return marks.validity();
+    return files.validity();
   }
 
   IndexSeries indexSeries() {
@@ -219,7 +219,7 @@ final class DirectoryState implements DamageReporter {
   }
 
   ContinuityPermit permit() {
-    return marks.permit();
+    return files.permit();
   }
 
   ReapMarkFile reapMark() {
@@ -239,22 +239,22 @@ final class DirectoryState implements DamageReporter {
 
   /** The database is damaged and is about to be set aside. */
   void onSetAside(String what, Loss loss) throws IOException {
-    synchronized (marks) {
-      marks.apply(loss, what);
+    synchronized (files) {
+      files.apply(loss, what);
     }
   }
 
   /** The database has passed its checks and is open. */
   void onOpened() throws IOException {
-    synchronized (marks) {
-      if (identity().suspect()) marks.rewrite(it -> it.withoutSuspicion(incarnation()));
+    synchronized (files) {
+      if (identity().suspect()) files.rewrite(it -> it.withoutSuspicion(incarnation()));
     }
   }
 
   /** The database is flushed, synced and closed. */
   void onClosed() throws IOException {
-    synchronized (marks) {
-      marks.rewrite(it -> it.closedCleanly(incarnation()));
+    synchronized (files) {
+      files.rewrite(it -> it.closedCleanly(incarnation()));
     }
   }
 
@@ -272,7 +272,7 @@ final class DirectoryState implements DamageReporter {
 
   /** A start has one reason for a repair, and that of an empty or restored directory must stay. */
   private void onIoError(StorageFailedException error) {
-    synchronized (marks) {
+    synchronized (files) {
       if (!repairs.reasons().containsKey(identity().startCount()))
         apply(Loss.IO_ERROR, "the disk has failed: " + error.getMessage());
     }
@@ -283,7 +283,7 @@ final class DirectoryState implements DamageReporter {
    */
   @Override
   public void reportDamage(StoreDamagedException damage) {
-    synchronized (marks) {
+    synchronized (files) {
       markSuspect(damage);
       if (damage.isInFile()) hasDamagedFile = true;
     }
@@ -301,7 +301,7 @@ final class DirectoryState implements DamageReporter {
         root,
         damage.getMessage());
     try {
-      marks.apply(Loss.DAMAGED_ENTRY, damage.getMessage());
+      files.apply(Loss.DAMAGED_ENTRY, damage.getMessage());
     } catch (IOException | StorageFailedException e) {
       LOG.error(
           "Cannot record the damage in {}. Restart the node after the disk accepts writes",
@@ -313,7 +313,7 @@ final class DirectoryState implements DamageReporter {
   /** Records another full repair, even if one has completed since this start first found damage. */
   @Override
   public void reportRemoval(StoreDamagedException damage) {
-    synchronized (marks) {
+    synchronized (files) {
       reportDamage(damage);
       LOG.error(
           "Removing a damaged entry from {}. The peers of the node restore its data: {}",
@@ -328,14 +328,14 @@ final class DirectoryState implements DamageReporter {
     apply(Loss.INCOMPLETE_CHANGE_LOG);
   }
 
-  /** Applies a loss that requires no repair. It does not wait for the lock of the marks. */
+  /** Applies a loss that requires no repair. It does not wait for the lock of the files. */
   void apply(Loss loss) {
     apply(loss, loss.name());
   }
 
   private void apply(Loss loss, String reason) {
     try {
-      marks.apply(loss, reason);
+      files.apply(loss, reason);
     } catch (IOException e) {
       throw new StorageFailedException("writing " + root + ": " + e.getMessage(), e);
     }

@@ -22,19 +22,19 @@ public final class FullRepairs {
   static final String OUTDATED = "the data was outdated and is set aside in ";
 
   private final Path root;
-  private final DirectoryMarks marks;
+  private final DirectoryFiles files;
   private final KeptData keptData;
   private final LostDataFile lostData;
   private volatile boolean isEmptied;
   private volatile boolean isRestored;
 
-  FullRepairs(Path root, DirectoryMarks marks, KeptData keptData) throws IOException {
+  FullRepairs(Path root, DirectoryFiles files, KeptData keptData) throws IOException {
     this.root = root;
-    this.marks = marks;
+    this.files = files;
     this.keptData = keptData;
     readReasons();
     this.lostData =
-        new LostDataFile(root, isEmptied || isRestored ? marks.repairs().reasons().firstKey() : 0);
+        new LostDataFile(root, isEmptied || isRestored ? files.repairs().reasons().firstKey() : 0);
   }
 
   /**
@@ -47,9 +47,9 @@ public final class FullRepairs {
 
   /** The reasons of the {@link #pending} repairs, as text for operators. */
   public SortedMap<Integer, String> reasons() {
-    synchronized (marks) {
+    synchronized (files) {
       try {
-        return marks.repairs().reasons();
+        return files.repairs().reasons();
       } catch (IOException e) {
         throw new StorageFailedException("reading " + root + ": " + e.getMessage(), e);
       }
@@ -60,11 +60,11 @@ public final class FullRepairs {
    * Removes a pending repair, after every replica of this node was compared with its peers in full.
    */
   public void complete(int startCount) {
-    synchronized (marks) {
+    synchronized (files) {
       try {
         // Before the removal, so that no report shows an ended repair without its time.
-        if (marks.repairs().reasons().keySet().equals(Set.of(startCount))) lostData.onRepaired();
-        marks.repairs().remove(startCount);
+        if (files.repairs().reasons().keySet().equals(Set.of(startCount))) lostData.onRepaired();
+        files.repairs().remove(startCount);
         readReasons();
       } catch (IOException e) {
         throw new StorageFailedException("writing " + root + ": " + e.getMessage(), e);
@@ -89,8 +89,8 @@ public final class FullRepairs {
   }
 
   private void readReasons() throws IOException {
-    Collection<String> reasons = marks.repairs().reasons().values();
+    Collection<String> reasons = files.repairs().reasons().values();
     isEmptied = reasons.stream().anyMatch(it -> it.equals(NEW) || it.startsWith(OUTDATED));
-    isRestored = reasons.stream().anyMatch(it -> it.startsWith(DirectoryMarks.RESTORED));
+    isRestored = reasons.stream().anyMatch(it -> it.startsWith(DirectoryFiles.RESTORED));
   }
 }

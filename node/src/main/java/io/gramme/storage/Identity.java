@@ -13,7 +13,7 @@ import java.util.zip.CRC32C;
 
 /**
  * The identity of a data directory, in one small file that is replaced as a whole. A crash
- * therefore cannot combine the clean mark of one start with the count of another.
+ * therefore cannot combine the clean flag of one start with the count of another.
  *
  * @param node the node that owns the directory
  * @param directory the id of this directory, which differs from earlier directories of the node; 0

@@ -15,7 +15,7 @@ import java.util.Set;
 /**
  * A cause of possible data loss, and the guarantees of a data directory that it voids. One event
  * can have several causes: a start after a loss of power can also find a damaged table. {@link
- * DirectoryMarks#apply} applies a row.
+ * DirectoryFiles#apply} applies a row.
  *
  * <p>An empty database has no votes, trees or indexes, so its causes need not void them.
  */

@@ -18,12 +18,12 @@ interface Naming {
     return recorded -> recorded.orElseGet(() -> randomId(randomness));
   }
 
-  /** This id. It rejects a directory of another node, unless that has the {@link UnusedMark}. */
+  /** This id. It rejects a directory of another node, unless that has the {@link UnusedFlag}. */
   static Naming only(Path root, NodeId node) {
     return recorded -> {
       if (recorded.isPresent() && !recorded.get().equals(node)) {
         requireUnused(root, recorded.get(), node);
-        new UnusedMark(root).prepareOtherId();
+        new UnusedFlag(root).prepareOtherId();
       }
       return node;
     };
@@ -31,7 +31,7 @@ interface Naming {
 
   /** Rejects another id for a directory that was in use. It changes nothing. */
   static void requireUnused(Path root, NodeId recorded, NodeId configured) throws IOException {
-    if (new UnusedMark(root).isUnused()) return;
+    if (new UnusedFlag(root).isUnused()) return;
     throw new DirectoryRefusedException(
         "%s belongs to node '%s', and node '%s' is configured. Configure the id %s, or give this node a data directory of its own."
             .formatted(root, recorded, configured, recorded));

@@ -59,7 +59,7 @@ public final class Disturbances {
     return Math.max(lastHarmMillis(), suspicionMillis);
   }
 
-  /** When a node last received a ring version or a transfer mark; -1 if none has. */
+  /** When a node last received a ring version or transfer progress; -1 if none has. */
   public long lastRingChangeMillis() {
     return ringMillis;
   }

@@ -4,8 +4,8 @@ import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.ringstate.RingDelta;
 import io.gramme.cluster.ringstate.RingState;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMarks;
 import java.util.List;
 
 /** The ring and the bucket properties that one machine stores, with a model of their gossip. */
@@ -25,7 +25,7 @@ final class Journal {
   }
 
   private RingDelta deltaOf(Ring ring) {
-    return RingDelta.about(world.members.firstRing()).with(ring.version()).with(ring.marks());
+    return RingDelta.about(world.members.firstRing()).with(ring.version()).with(ring.progress());
   }
 
   /** Returns one of the two if it equals the result. */
@@ -66,8 +66,8 @@ final class Journal {
     learn(deltaOf(other));
   }
 
-  void learn(TransferMarks marks) {
-    learn(RingDelta.about(state.root()).with(marks));
+  void learn(RingProgress progress) {
+    learn(RingDelta.about(state.root()).with(progress));
   }
 
   /** Stores what is new in a delta, and passes it on. */

@@ -4,9 +4,9 @@ import io.gramme.config.NodeSettings.TransferSettings;
 import io.gramme.core.model.Blob;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.Stage;
-import io.gramme.core.ring.TransferMark;
-import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.repair.ReplyTo;
 import io.gramme.repair.antientropy.AntiEntropy;
 import io.gramme.repair.enrolment.Enrolments;
@@ -151,11 +151,11 @@ final class Moves implements RunningTransfers.Ports<Moves.Transfer> {
     }
 
     @Override
-    public void publish(TransferMark mark) {
+    public void publish(TransferProgress reached) {
       process.enqueue(
           () ->
               process.machine.journal.learn(
-                  TransferMarks.none(of).with(partition, process.id(), mark)));
+                  RingProgress.none(of).with(partition, process.id(), reached)));
     }
   }
 }

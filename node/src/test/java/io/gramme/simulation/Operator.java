@@ -114,7 +114,8 @@ public final class Operator {
     var membership = new NewMembership(change.next, change.removed, change.successors);
     int maxReplicas =
         world.has(PlantedFault.NO_FENCE_OF_FURTHER_REPLICAS) ? 1 : author.catalog().maxReplicas();
-    Ring next = Ring.of(ring.version().next(author.id, 0, membership, ring.marks(), maxReplicas));
+    Ring next =
+        Ring.of(ring.version().next(author.id, 0, membership, ring.progress(), maxReplicas));
     for (Member member : change.next) {
       if (ring.isMember(member.id())) continue;
       Machine joining =

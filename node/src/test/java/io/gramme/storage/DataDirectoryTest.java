@@ -257,9 +257,9 @@ class DataDirectoryTest {
     put(second, 1, Durability.OS);
     Path crashedBusy = scratch.copyOf(data, "crashed-busy");
     second.close();
-    Path crashedBeforeTheMark = scratch.copyOf(data, "crashed-closing");
-    copy(crashedBusy.resolve("identity"), crashedBeforeTheMark.resolve("identity"));
-    for (Path crashed : List.of(crashedIdle, crashedBusy, crashedBeforeTheMark)) {
+    Path crashedBeforeTheFlag = scratch.copyOf(data, "crashed-closing");
+    copy(crashedBusy.resolve("identity"), crashedBeforeTheFlag.resolve("identity"));
+    for (Path crashed : List.of(crashedIdle, crashedBusy, crashedBeforeTheFlag)) {
       DataDirectory after = open(crashed, settings);
       assertThat(after.incarnation()).as("%s", crashed).isNotEqualTo(first);
       assertThat(after.damageSetAside()).as("%s", crashed).isFalse();

@@ -159,8 +159,8 @@ class LossTest {
     directory.close();
     new DurableFolder(file).delete();
     Files.write(file, granted);
-    var marks = DirectoryMarks.ofStopped(root, Identity.readFrom(identityFile()), random::nextLong);
-    assertThat(marks.permit().id()).isEqualTo(ContinuityPermit.NONE);
+    var files = DirectoryFiles.ofStopped(root, Identity.readFrom(identityFile()), random::nextLong);
+    assertThat(files.permit().id()).isEqualTo(ContinuityPermit.NONE);
   }
 
   /** Lets each write of a small file fail, as on a full disk. */
@@ -256,7 +256,7 @@ class LossTest {
     return voided;
   }
 
-  /** Only a rebuild of the trees writes this mark. */
+  /** Only a rebuild of the trees writes this flag. */
   private boolean rebuildsTrees() {
     store().roots();
     return directory.writer().get(EntryKind.COUNTED.firstOf(PARTITION)).isPresent();

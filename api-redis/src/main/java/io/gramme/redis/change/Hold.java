@@ -3,7 +3,7 @@ package io.gramme.redis.change;
 import io.gramme.core.model.Value;
 import io.gramme.core.patch.ChangeTime;
 import io.gramme.redis.command.KeyCommand;
-import io.gramme.redis.command.ValueMark;
+import io.gramme.redis.command.ValueTag;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.Reply;
 import java.util.List;
@@ -27,16 +27,16 @@ public final class Hold {
 
   static KeyCommand.Step begin(Optional<Value> value, ChangeTime time) {
     return new KeyCommand.Step(
-        value.map(it -> ValueMark.HELD_UNTIL.set(it, time.nowMillis() + MILLIS)), Reply.Status.OK);
+        value.map(it -> ValueTag.HELD_UNTIL.set(it, time.nowMillis() + MILLIS)), Reply.Status.OK);
   }
 
   /** The value without a hold that has ended, or that a wrong clock has set. */
   static Value at(Value value, ChangeTime time) {
-    long leftMillis = ValueMark.HELD_UNTIL.in(value) - time.nowMillis();
-    return leftMillis > 0 && leftMillis <= 2 * MILLIS ? value : ValueMark.HELD_UNTIL.set(value, 0);
+    long leftMillis = ValueTag.HELD_UNTIL.in(value) - time.nowMillis();
+    return leftMillis > 0 && leftMillis <= 2 * MILLIS ? value : ValueTag.HELD_UNTIL.set(value, 0);
   }
 
   static boolean delays(Task task, Optional<Value> value) {
-    return value.isPresent() && ValueMark.HELD_UNTIL.in(value.get()) > 0 && task.canWrite();
+    return value.isPresent() && ValueTag.HELD_UNTIL.in(value.get()) > 0 && task.canWrite();
   }
 }

@@ -53,7 +53,7 @@ record KeyState(Optional<Value> value, KeyContext context) {
         .filter(
             it ->
                 it.expiry() instanceof Expiry.At at
-                    && at.millis() != ValueMark.DEFAULT_EXPIRY.in(it))
+                    && at.millis() != ValueTag.DEFAULT_EXPIRY.in(it))
         .map(Value::expiry)
         .orElse(Expiry.NEVER);
   }
@@ -74,13 +74,13 @@ record KeyState(Optional<Value> value, KeyContext context) {
   /** A new string without metadata, and with the {@link #keptExpiry}. */
   Step replaced(Blob data, Reply reply) throws CommandException {
     return stored(
-        marked(new Value(ValueType.STRING.contentType, List.of(), fitting(data), keptExpiry())),
+        tagged(new Value(ValueType.STRING.contentType, List.of(), fitting(data), keptExpiry())),
         reply);
   }
 
   /** The value with another expiry. It exists. */
   Step expiring(Expiry expiry, Reply reply) {
-    return stored(ValueMark.DEFAULT_EXPIRY.set(value.orElseThrow(), 0).expiring(expiry), reply);
+    return stored(ValueTag.DEFAULT_EXPIRY.set(value.orElseThrow(), 0).expiring(expiry), reply);
   }
 
   Step changed(Entries entries, Reply reply) throws CommandException {
@@ -95,12 +95,12 @@ record KeyState(Optional<Value> value, KeyContext context) {
             .filter(it -> ValueType.named(it) == type)
             .orElse(type.contentType);
     List<Value.Attribute> attributes = value.map(Value::attributes).orElse(List.of());
-    return stored(marked(new Value(contentType, attributes, fitting(data), keptExpiry())), reply);
+    return stored(tagged(new Value(contentType, attributes, fitting(data), keptExpiry())), reply);
   }
 
-  private Value marked(Value next) {
+  private Value tagged(Value next) {
     return next.expiry() instanceof Expiry.At at && !at.equals(visibleExpiry())
-        ? ValueMark.DEFAULT_EXPIRY.set(next, at.millis())
+        ? ValueTag.DEFAULT_EXPIRY.set(next, at.millis())
         : next;
   }
 

@@ -7,7 +7,7 @@ import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.Value;
 import io.gramme.redis.change.Hold;
 import io.gramme.redis.command.CommandException;
-import io.gramme.redis.command.ValueMark;
+import io.gramme.redis.command.ValueTag;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.Reply;
 import io.gramme.request.consensus.Condition;
@@ -80,7 +80,7 @@ public final class Rename {
     if (source.equals(target)) return now(Reply.Status.OK);
     if (!database.memory().test(value.get().memoryBytes())) return failed(Failures.NO_MEMORY);
     Condition unchanged = revisionOf(found.siblings());
-    return writeTarget(ValueMark.HELD_UNTIL.set(value.get(), 0))
+    return writeTarget(ValueTag.HELD_UNTIL.set(value.get(), 0))
         .thenCompose(
             outcome -> {
               if (!(outcome instanceof WriteOutcome.Written))

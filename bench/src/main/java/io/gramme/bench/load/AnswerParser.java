@@ -15,7 +15,7 @@ final class AnswerParser {
   private static final byte[] CODING = bytes("transfer-encoding:");
   private static final byte[] CLOSE = bytes("connection: close");
   private static final byte[] VERSION = bytes("http/1.1 ");
-  private static final byte[] NO_MARK = {};
+  private static final byte[] NOTHING = {};
   private static final int MAX_HEAD_BYTES = 1 << 20;
 
   private final byte[] line = new byte[64];
@@ -26,9 +26,9 @@ final class AnswerParser {
   private long length;
   private long missing;
   private boolean closes;
-  private byte[] mark = NO_MARK;
+  private byte[] sought = NOTHING;
   private int matched;
-  private int marks;
+  private int occurrences;
 
   /** Resets the parser for the next response. */
   void next() {
@@ -38,19 +38,19 @@ final class AnswerParser {
     status = 0;
     length = 0;
     closes = false;
-    mark = NO_MARK;
+    sought = NOTHING;
     matched = 0;
-    marks = 0;
+    occurrences = 0;
   }
 
   /** Counts a text in the body of this response. */
   void count(String text) {
-    mark = bytes(text);
+    sought = bytes(text);
   }
 
   /** How often the body has the text of {@link #count}. */
-  int marks() {
-    return marks;
+  int occurrences() {
+    return occurrences;
   }
 
   /** The status of the response; 0 before its first line was parsed. */
@@ -82,16 +82,16 @@ final class AnswerParser {
       }
     }
     int taken = (int) Math.min(missing, piece.remaining());
-    if (mark.length > 0) for (int i = 0; i < taken; i++) match(piece.get(piece.position() + i));
+    if (sought.length > 0) for (int i = 0; i < taken; i++) match(piece.get(piece.position() + i));
     piece.position(piece.position() + taken);
     missing -= taken;
     return missing == 0 ? Progress.WHOLE : Progress.MORE;
   }
 
   private void match(byte one) {
-    if (one != mark[matched]) matched = 0;
-    if (one == mark[matched] && ++matched == mark.length) {
-      marks++;
+    if (one != sought[matched]) matched = 0;
+    if (one == sought[matched] && ++matched == sought.length) {
+      occurrences++;
       matched = 0;
     }
   }

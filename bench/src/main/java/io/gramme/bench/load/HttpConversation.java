@@ -63,7 +63,8 @@ final class HttpConversation implements Conversation {
 
   /** The first text is the name of the list. */
   private boolean hasWrongResults() {
-    return kind == Request.Kind.QUERY && parser.marks() / 2 - 1 != scenario.indexes().results();
+    return kind == Request.Kind.QUERY
+        && parser.occurrences() / 2 - 1 != scenario.indexes().results();
   }
 
   /** The length of a set depends on its context. */

@@ -20,7 +20,7 @@ final class RecordConversation implements Conversation {
   private final SplittableRandom random = new SplittableRandom();
   private final AnswerParser parser = new AnswerParser();
   private int expectedStatus;
-  private int expectedMarks;
+  private int expectedOccurrences;
 
   RecordConversation(Scenario scenario, Optional<SecureAccess> access) {
     this.scenario = scenario;
@@ -36,7 +36,7 @@ final class RecordConversation implements Conversation {
   public ByteBuffer[] begin(Request request) {
     parser.next();
     expectedStatus = 200;
-    expectedMarks = 0;
+    expectedOccurrences = 0;
     String text =
         request.kind() == Request.Kind.QUERY
             ? query(request.key())
@@ -135,9 +135,9 @@ final class RecordConversation implements Conversation {
         + body;
   }
 
-  private void expect(String mark, int count) {
-    parser.count(mark);
-    expectedMarks = count;
+  private void expect(String sought, int count) {
+    parser.count(sought);
+    expectedOccurrences = count;
   }
 
   @Override
@@ -148,7 +148,7 @@ final class RecordConversation implements Conversation {
   @Override
   public Optional<String> error() {
     if (parser.status() != expectedStatus) return Optional.of(String.valueOf(parser.status()));
-    return parser.marks() == expectedMarks
+    return parser.occurrences() == expectedOccurrences
         ? Optional.empty()
         : Optional.of(Failure.WRONG_NUMBER_OF_RESULTS.text());
   }

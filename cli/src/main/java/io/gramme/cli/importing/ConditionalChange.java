@@ -37,10 +37,10 @@ record ConditionalChange(Kind kind, Siblings versions, long revision) {
    */
   static ConditionalChange of(
       Content source, Siblings here, long claimedMillis, ExistingKeys existing, KeyVersions run) {
-    ImportMark mark = new ImportMark(run.writer());
+    ImportTag tag = new ImportTag(run.writer());
     Optional<Version> current = Ballots.current(here);
     Optional<Value> stored = current.flatMap(ConditionalChange::valueOf);
-    OptionalLong author = stored.map(mark::runOf).orElse(OptionalLong.empty());
+    OptionalLong author = stored.map(tag::runOf).orElse(OptionalLong.empty());
     if (author.orElse(0) > run.writer().run()) throw KeyChange.overtaken();
     long revision = stored.isPresent() ? Ballots.revisionOf(current.get()) : 0;
     Content wanted = run.asRead(run.of(source, Siblings.NONE, false));
@@ -65,7 +65,7 @@ record ConditionalChange(Kind kind, Siblings versions, long revision) {
       throw new RejectedKeyException(
           "the key was deleted or has expired in this ring since the first import, and a copy can"
               + " undo the delete of a client");
-    return new ConditionalChange(Kind.COPIED, marked(wanted, run), revision);
+    return new ConditionalChange(Kind.COPIED, tagged(wanted, run), revision);
   }
 
   private static ConditionalChange following(
@@ -75,7 +75,7 @@ record ConditionalChange(Kind kind, Siblings versions, long revision) {
       ExistingKeys existing,
       KeyVersions run) {
     OptionalLong author =
-        stored.map(new ImportMark(run.writer())::runOf).orElse(OptionalLong.empty());
+        stored.map(new ImportTag(run.writer())::runOf).orElse(OptionalLong.empty());
     boolean isAlone = stored.isEmpty() || author.isPresent();
     boolean isAbsent = wanted.equals(Content.ABSENT);
     boolean isEqual =
@@ -87,11 +87,11 @@ record ConditionalChange(Kind kind, Siblings versions, long revision) {
     if (isEqual && !rewrites) return unchanged(kind);
     if (isAbsent && stored.isPresent())
       return new ConditionalChange(kind, run.tombstone(Siblings.NONE), revision);
-    return new ConditionalChange(kind, marked(isAbsent ? EXPIRED : wanted, run), revision);
+    return new ConditionalChange(kind, tagged(isAbsent ? EXPIRED : wanted, run), revision);
   }
 
-  private static Siblings marked(Content content, KeyVersions run) {
-    Value value = new ImportMark(run.writer()).on((Value) content.siblings().get(0).payload());
+  private static Siblings tagged(Content content, KeyVersions run) {
+    Value value = new ImportTag(run.writer()).on((Value) content.siblings().get(0).payload());
     return run.of(Content.of(value), Siblings.NONE, false);
   }
 

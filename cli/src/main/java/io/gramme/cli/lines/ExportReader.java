@@ -178,7 +178,7 @@ public final class ExportReader {
   }
 
   /**
-   * An export names a consistent type by its stored marks. Another program only requests one, as a
+   * An export names a consistent type by its stored flags. Another program only requests one, as a
    * client does. Riak's name never counts, because an ordinary type can have it without an effect.
    */
   private Item properties(String origin, Part line) {
@@ -189,7 +189,7 @@ public final class ExportReader {
     if (!needsLastLine
         && scope.isType()
         && Boolean.TRUE.equals(all.get(BucketProperties.CONSISTENT)))
-      all.putAll(BucketProperties.CONSISTENT_MARKS);
+      all.putAll(BucketProperties.CONSISTENT_FLAGS);
     if (isOsDefault && scope.isType()) all.remove(BucketProperties.DURABILITY, "os");
     return new Item.Properties(origin, scope, all);
   }

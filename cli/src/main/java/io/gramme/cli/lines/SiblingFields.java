@@ -43,7 +43,7 @@ final class SiblingFields {
   /** HTTP's document has a {@code vtag}, which has no meaning in another ring. */
   private static final Set<String> OF_TOMBSTONE = Set.of("vtag", LAST_MODIFIED, DELETED);
 
-  /** An import also accepts the mark with which HTTP shows that it has omitted entries. */
+  /** An import also accepts the flag with which HTTP shows that it has omitted entries. */
   private static final Set<String> OF_VALUE =
       Sets.union(
               Sets.union(OF_TOMBSTONE, MetadataFields.NAMES),

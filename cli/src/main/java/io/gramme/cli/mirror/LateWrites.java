@@ -31,15 +31,15 @@ final class LateWrites {
   /** The deadline, and the default of {@code gramme.clock.max-drift}. */
   static final Duration WAIT = DEADLINE.plusSeconds(10);
 
-  private final DurableFile mark;
-  private boolean isMarked;
+  private final DurableFile file;
+  private boolean hasFile;
   private int unconfirmed;
   private Optional<Deadline> wait = Optional.empty();
 
-  LateWrites(DurableFile mark) {
-    this.mark = mark;
-    this.isMarked = mark.exists();
-    if (isMarked) beginWait();
+  LateWrites(DurableFile file) {
+    this.file = file;
+    this.hasFile = file.exists();
+    if (hasFile) beginWait();
   }
 
   /**
@@ -106,11 +106,11 @@ final class LateWrites {
   }
 
   private void mark(boolean next) {
-    if (next == isMarked) return;
+    if (next == hasFile) return;
     try {
-      if (next) mark.replace("");
-      else Files.deleteIfExists(mark.path());
-      isMarked = next;
+      if (next) file.replace("");
+      else Files.deleteIfExists(file.path());
+      hasFile = next;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -177,7 +177,7 @@ public final class RiakSource implements LiveSource {
     Map<String, Object> values = new HashMap<>(typeProperties.get(name));
     if (BucketProperties.requestsPutOnce(values)) values.put(BucketProperties.PUT_ONCE, true);
     if (BucketProperties.requestsConsistent(values))
-      values.putAll(BucketProperties.CONSISTENT_MARKS);
+      values.putAll(BucketProperties.CONSISTENT_FLAGS);
     return new Item.Properties("", Scope.ofType(name), values);
   }
 

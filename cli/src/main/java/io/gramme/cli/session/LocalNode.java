@@ -2,7 +2,7 @@ package io.gramme.cli.session;
 
 import io.gramme.cluster.access.User;
 import io.gramme.cluster.tls.CertificatePaths;
-import io.gramme.storage.journal.PartialMark;
+import io.gramme.storage.journal.PartialJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ public record LocalNode(
 
   /** Returns whether the node still waits for the users of a ring. */
   boolean mayBeClosed() {
-    return data.filter(directory -> new PartialMark(directory).isSet()).isPresent();
+    return data.filter(directory -> new PartialJournal(directory).isSet()).isPresent();
   }
 
   /**

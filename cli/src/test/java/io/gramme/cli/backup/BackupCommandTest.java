@@ -11,7 +11,7 @@ import io.gramme.service.backup.files.BackupRepository;
 import io.gramme.service.backup.files.NodeBackup;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.engine.StorageSettings;
-import io.gramme.storage.journal.PartialMark;
+import io.gramme.storage.journal.PartialJournal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -130,9 +130,9 @@ class BackupCommandTest {
     assertThat(run("restore", "--whole-cluster", "--from", folder, "--data", data)).isZero();
     assertThat(out.toString()).contains("from one run of backup --all", "sets these keys aside");
     assertThat(run("restore", "--force", "--from", folder, "--data", data + "2")).isZero();
-    assertThat(new PartialMark(Path.of(data)).isSet()).as("no member knows more").isFalse();
-    assertThat(new PartialMark(Path.of(data + "2")).isSet()).as("members know more").isTrue();
-    assertThat(new PartialMark(Path.of(data + "2")).requiresConfirmation(false)).isFalse();
+    assertThat(new PartialJournal(Path.of(data)).isSet()).as("no member knows more").isFalse();
+    assertThat(new PartialJournal(Path.of(data + "2")).isSet()).as("members know more").isTrue();
+    assertThat(new PartialJournal(Path.of(data + "2")).requiresConfirmation(false)).isFalse();
     assertThat(run("restore", "--force", "--from", folder, "--data", data)).isEqualTo(1);
     assertThat(err.toString()).contains("is not empty");
   }

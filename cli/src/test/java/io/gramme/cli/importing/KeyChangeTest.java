@@ -11,7 +11,7 @@ import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.ImportWriter;
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.causality.RenewedVersion;
-import io.gramme.core.causality.RequestMarks;
+import io.gramme.core.causality.RequestEntries;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.VersionVector;
 import io.gramme.core.datatypes.DataValue;
@@ -294,7 +294,7 @@ class KeyChangeTest {
     VersionVector seen = record.siblings().context();
     var update =
         new LocalRecord.Update(
-            type, operation.toEdit(seen), seen, tick(), dot -> RequestMarks.NONE);
+            type, operation.toEdit(seen), seen, tick(), dot -> RequestEntries.NONE);
     record = record.update(update, 1, random::nextLong).record();
   }
 

@@ -10,7 +10,7 @@ import io.gramme.cli.security.CertificateAuthority;
 import io.gramme.cli.terminal.PemFile;
 import io.gramme.cluster.tls.CertificatePaths;
 import io.gramme.cluster.tls.CertificateSubject;
-import io.gramme.storage.journal.PartialMark;
+import io.gramme.storage.journal.PartialJournal;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -174,7 +174,7 @@ class ConnectionsTest {
   @Test
   void sendsSecretWithoutTlsOnlyToClosedNodeWithoutCertificate() throws Exception {
     String address = serve(HttpServer.create(anyPort(), 0));
-    new PartialMark(run.resolve("data")).set();
+    new PartialJournal(run.resolve("data")).set();
     LocalNode plain = new LocalNode(address, Optional.empty(), Optional.of(run.resolve("data")));
     get(client(Optional.of(plain), ConnectionOptions.NONE), address);
     ConnectionOptions http =

@@ -84,7 +84,7 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
    * @param time of the change, by the clock of its author
    * @param author the node that received the change; breaks ties
    * @param values the differences from the type or from the defaults. A reset leaves at most the
-   *     mark of {@link ChangeFeeds}
+   *     tag of {@link ChangeFeeds}
    * @param times empty if a version up to 0.2.0 has stored the entry; it then wins or loses as a
    *     whole
    * @param bytes the memory that the values take, about
@@ -193,7 +193,7 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
 
   /** Whether any type or bucket has a change feed, or has had one. */
   public boolean hasHadFeeds() {
-    return feeds.hasMarks();
+    return feeds.hasTags();
   }
 
   /** Whether the replicas of a bucket log its changes. */
@@ -304,7 +304,7 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
             .toStore(
                 isConsistent(scope.type()) ? ConsistentRules.changeable(change) : change,
                 indexesBelow(scope));
-    set.putAll(feeds.markOfChange(scope, change, time, author));
+    set.putAll(feeds.tagOfChange(scope, change, time, author));
     Map<String, Object> values = new HashMap<>(valuesAt(scope));
     values.putAll(set);
     return timesAt(scope).with(values.keySet(), set.keySet(), time).entry(time, author, values);
@@ -313,9 +313,9 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
   /** The entry that removes all values of a scope. */
   public Entry reset(Scope scope, HybridTime now, String author) {
     HybridTime time = HybridTime.latest(now, timeAt(scope).next());
-    Map<String, Object> mark = feeds.markOfReset(scope, time, author);
+    Map<String, Object> tag = feeds.tagOfReset(scope, time, author);
     return new Entry(
-        time, author, mark, Optional.of(PropertyTimes.replacingAll(mark.keySet(), time)));
+        time, author, tag, Optional.of(PropertyTimes.replacingAll(tag.keySet(), time)));
   }
 
   /** The journal stores the results of merges, so that an earlier version reads the same values. */

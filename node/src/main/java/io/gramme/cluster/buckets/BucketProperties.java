@@ -65,13 +65,13 @@ public final class BucketProperties {
    */
   public static final String CONSENSUS = "gramme_consensus";
 
-  /** The mark of a consistent type that {@linkplain #putsOnce puts once}. It has no default. */
+  /** The flag of a consistent type that {@linkplain #putsOnce puts once}. It has no default. */
   public static final String PUT_ONCE = "gramme_put_once";
 
   private static final String PAXOS = "paxos";
 
   /** The stored values that make a type consistent. */
-  public static final Map<String, Object> CONSISTENT_MARKS =
+  public static final Map<String, Object> CONSISTENT_FLAGS =
       Map.of(CONSISTENT, true, CONSENSUS, PAXOS);
 
   /** The precision of HyperLogLogs, as in Riak. */
@@ -136,7 +136,7 @@ public final class BucketProperties {
    * @param replicas the N of the ring
    */
   public static Map<String, Object> ownOfConsistent(int replicas) {
-    Map<String, Object> own = new HashMap<>(CONSISTENT_MARKS);
+    Map<String, Object> own = new HashMap<>(CONSISTENT_FLAGS);
     own.put(RIAK_CONSISTENT, true);
     own.put("n_val", replicas);
     own.put("allow_mult", false);

@@ -18,26 +18,26 @@ import java.util.regex.Pattern;
  *
  * <p>A node can miss that a feed was off, because a later entry replaces an earlier one. A feed
  * therefore has a new id each time it begins, and keeps it until it ends. The id follows from a
- * <i>mark</i>, which entries store beside the property:
+ * <i>tag</i>, which entries store beside the property:
  *
  * <pre>
  *   gramme_changes of the entry   feed id
- *   true                          its mark; without one, the value counts as not set
+ *   true                          its tag; without one, the value counts as not set
  *   false                         none
- *   not set                       that of its type, xor its mark if a reset has left one
+ *   not set                       that of its type, xor its tag if a reset has left one
  * </pre>
  *
- * <p>Earlier versions store the property without an effect, and without a mark.
+ * <p>Earlier versions store the property without an effect, and without a tag.
  */
 public final class ChangeFeeds {
 
   /** The highest number of members of a ring with feeds. A cursor has a position for each. */
   public static final int MAX_MEMBERS = 256;
 
-  /** The name of the mark. Clients can neither read nor set it. */
-  static final String MARK = "gramme_feed";
+  /** The name of the tag. Clients can neither read nor set it. */
+  static final String TAG = "gramme_feed";
 
-  private static final Pattern MARKS = Pattern.compile("[0-9a-f]{16}");
+  private static final Pattern TAGS = Pattern.compile("[0-9a-f]{16}");
 
   private enum State {
     ON,
@@ -48,26 +48,26 @@ public final class ChangeFeeds {
   /**
    * What one entry says about its feed.
    *
-   * @param mark 0 if the entry has none
+   * @param tag 0 if the entry has none
    */
-  private record Setting(State state, long mark) {
+  private record Setting(State state, long tag) {
 
     static final Setting NONE = new Setting(State.INHERITED, 0);
 
     static Setting of(Map<String, Object> stored) {
-      long mark =
-          stored.get(MARK) instanceof String text && MARKS.matcher(text).matches()
+      long tag =
+          stored.get(TAG) instanceof String text && TAGS.matcher(text).matches()
               ? HexFormat.fromHexDigitsToLong(text)
               : 0;
-      if (Boolean.FALSE.equals(stored.get(CHANGES))) return new Setting(State.OFF, mark);
-      boolean isOn = mark != 0 && Boolean.TRUE.equals(stored.get(CHANGES));
-      return new Setting(isOn ? State.ON : State.INHERITED, mark);
+      if (Boolean.FALSE.equals(stored.get(CHANGES))) return new Setting(State.OFF, tag);
+      boolean isOn = tag != 0 && Boolean.TRUE.equals(stored.get(CHANGES));
+      return new Setting(isOn ? State.ON : State.INHERITED, tag);
     }
   }
 
   private final Map<Scope, Setting> settings = new HashMap<>();
   private final boolean hasAny;
-  private final boolean hasMarks;
+  private final boolean hasTags;
 
   ChangeFeeds(Map<Scope, Entry> entries) {
     entries.forEach(
@@ -76,68 +76,68 @@ public final class ChangeFeeds {
           if (!setting.equals(Setting.NONE)) settings.put(scope, setting);
         });
     hasAny = settings.values().stream().anyMatch(each -> each.state() == State.ON);
-    hasMarks = settings.values().stream().anyMatch(each -> each.mark() != 0);
+    hasTags = settings.values().stream().anyMatch(each -> each.tag() != 0);
   }
 
-  /** The stored values of an entry without the mark, and without a property that has no effect. */
+  /** The stored values of an entry without the tag, and without a property that has no effect. */
   static Map<String, Object> inEffect(Map<String, Object> stored) {
-    if (!stored.containsKey(CHANGES) && !stored.containsKey(MARK)) return stored;
+    if (!stored.containsKey(CHANGES) && !stored.containsKey(TAG)) return stored;
     Map<String, Object> values = new HashMap<>(stored);
-    values.remove(MARK);
+    values.remove(TAG);
     if (Setting.of(stored).state() == State.INHERITED) values.remove(CHANGES);
     return values;
   }
 
   /** Whether an entry stores no value of a client. */
   static boolean isReset(Map<String, Object> stored) {
-    return stored.isEmpty() || stored.size() == 1 && stored.containsKey(MARK);
+    return stored.isEmpty() || stored.size() == 1 && stored.containsKey(TAG);
   }
 
   boolean hasAny() {
     return hasAny;
   }
 
-  boolean hasMarks() {
-    return hasMarks;
+  boolean hasTags() {
+    return hasTags;
   }
 
   /** The id of the feed of a type or bucket; empty if it has none. */
   OptionalLong idOf(Scope scope) {
     Setting own = settingOf(scope);
-    if (own.state() == State.ON) return OptionalLong.of(own.mark());
+    if (own.state() == State.ON) return OptionalLong.of(own.tag());
     Setting type = settingOf(Scope.ofType(scope.type()));
     return own.state() == State.INHERITED && type.state() == State.ON
-        ? OptionalLong.of(type.mark() ^ own.mark())
+        ? OptionalLong.of(type.tag() ^ own.tag())
         : OptionalLong.empty();
   }
 
   /** The values that an entry stores in addition to a change. A running feed keeps its id. */
-  Map<String, Object> markOfChange(
+  Map<String, Object> tagOfChange(
       Scope scope, Map<String, Object> change, HybridTime time, String author) {
     return Boolean.TRUE.equals(change.get(CHANGES))
-        ? mark(idOf(scope).orElseGet(() -> newMark(scope, time, author)))
+        ? tag(idOf(scope).orElseGet(() -> newTag(scope, time, author)))
         : Map.of();
   }
 
   /** The values that a reset leaves. The bucket keeps its id only if its feed continues. */
-  Map<String, Object> markOfReset(Scope scope, HybridTime time, String author) {
+  Map<String, Object> tagOfReset(Scope scope, HybridTime time, String author) {
     Setting own = settingOf(scope);
-    if (!hasMarks || own.state() == State.INHERITED) return mark(own.mark());
+    if (!hasTags || own.state() == State.INHERITED) return tag(own.tag());
     Setting type = settingOf(Scope.ofType(scope.type()));
     boolean continues = own.state() == State.ON && type.state() == State.ON;
-    return mark(continues ? own.mark() ^ type.mark() : newMark(scope, time, author));
+    return tag(continues ? own.tag() ^ type.tag() : newTag(scope, time, author));
   }
 
   private Setting settingOf(Scope scope) {
     return settings.getOrDefault(scope, Setting.NONE);
   }
 
-  private static Map<String, Object> mark(long mark) {
-    return mark == 0 ? Map.of() : Map.of(MARK, HexFormat.of().toHexDigits(mark));
+  private static Map<String, Object> tag(long tag) {
+    return tag == 0 ? Map.of() : Map.of(TAG, HexFormat.of().toHexDigits(tag));
   }
 
   /** These three identify an entry. Unlike an xor of times, an xor of hashes does not repeat. */
-  private static long newMark(Scope scope, HybridTime time, String author) {
+  private static long newTag(Scope scope, HybridTime time, String author) {
     return Hashing.farmHashFingerprint64()
         .newHasher()
         .putBytes(scope.bucket().bytes())

@@ -190,7 +190,7 @@ public record PropertyComparison(Side backup, Side ring) {
   /** The values of the request that creates the type of the backup. */
   public SortedMap<String, Object> creation(Set<String> kept) {
     SortedMap<String, Object> values = change(kept);
-    if (backup.effective().isConsistent()) values.putAll(BucketProperties.CONSISTENT_MARKS);
+    if (backup.effective().isConsistent()) values.putAll(BucketProperties.CONSISTENT_FLAGS);
     if (backup.effective().putsOnce()) values.put(BucketProperties.PUT_ONCE, true);
     Optional<DataType> dataType = backup.effective().dataType();
     dataType.ifPresent(type -> values.put(BucketProperties.DATA_TYPE, type.text()));

@@ -53,7 +53,7 @@ final class PropertyNames {
         || name.equals(BucketProperties.EFFECTIVE_DATA_TYPE)
         || name.equals(BucketProperties.CONSENSUS)
         || name.equals(BucketProperties.PUT_ONCE)
-        || name.equals(ChangeFeeds.MARK)
+        || name.equals(ChangeFeeds.TAG)
         || StoredIndexes.isSingle(name);
   }
 

@@ -11,8 +11,8 @@ import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.RingIdentity;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMarks;
 import io.gramme.core.ring.plan.Change;
 import io.gramme.platform.wire.ControlMessage;
 import java.util.List;
@@ -28,7 +28,7 @@ import java.util.TreeMap;
  * @param format of the other fields, at most {@link #FORMAT}
  * @param root of the {@link RingIdentity}, in hexadecimal digits
  * @param versions each in its binary form
- * @param progress the transfer marks in their binary form; empty if there are none
+ * @param progress the transfer progress in its binary form; empty if there is none
  * @param support the features of nodes; absent in the journals of early versions
  * @param founders of the identity; absent in journals up to 0.4.0
  */
@@ -84,7 +84,7 @@ public record EncodedRingDelta(
         FORMAT,
         delta.root().hex(),
         delta.versions().stream().map(EncodedRingDelta::bytes).toList(),
-        delta.marks().isEmpty() ? new byte[0] : bytes(delta.marks()),
+        delta.progress().isEmpty() ? new byte[0] : bytes(delta.progress()),
         delta.addresses().entries().entrySet().stream()
             .map(each -> location(each.getKey(), each.getValue()))
             .toList(),
@@ -105,9 +105,9 @@ public record EncodedRingDelta(
     return out.toByteArray();
   }
 
-  private static byte[] bytes(TransferMarks marks) {
+  private static byte[] bytes(RingProgress progress) {
     ByteWriter out = ByteWriter.growing(64);
-    marks.writeTo(out);
+    progress.writeTo(out);
     return out.toByteArray();
   }
 
@@ -168,7 +168,8 @@ public record EncodedRingDelta(
               each -> new NodeId(each.node()),
               each -> new NodeAddress(each.startCount(), each.directoryId(), each.http()));
       RingIdentity identity = new RingIdentity(rootOf(all), founders);
-      return new RingDelta(identity, all, marks(), book, stagedChanges(), memberSupport());
+      return new RingDelta(
+          identity, all, decodedProgress(), book, stagedChanges(), memberSupport());
     } catch (IllegalArgumentException e) {
       throw new MalformedBytesException("invalid ring state: " + e);
     }
@@ -179,10 +180,10 @@ public record EncodedRingDelta(
     return root.isEmpty() ? all.get(0).id() : new RingId(root);
   }
 
-  private TransferMarks marks() {
+  private RingProgress decodedProgress() {
     return progress.length == 0
-        ? TransferMarks.none(RingId.NONE)
-        : TransferMarks.readFrom(ByteReader.of(progress));
+        ? RingProgress.none(RingId.NONE)
+        : RingProgress.readFrom(ByteReader.of(progress));
   }
 
   private MemberSupport memberSupport() {

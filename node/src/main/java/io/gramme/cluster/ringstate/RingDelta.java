@@ -2,8 +2,8 @@ package io.gramme.cluster.ringstate;
 
 import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.RingIdentity;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMarks;
 import java.util.List;
 
 /**
@@ -11,7 +11,7 @@ import java.util.List;
  *
  * @param identity of the ring, as far as the sender has it
  * @param versions oldest first; empty if the receiver has the current one
- * @param marks the transfer marks of a version; none if its {@code of} is {@link RingId#NONE}
+ * @param progress the transfer progress of a version; none if its {@code of} is {@link RingId#NONE}
  * @param addresses of any nodes
  * @param staged the staged changes of a version; none if its {@code of} is {@link RingId#NONE}
  * @param support the features of any nodes
@@ -19,7 +19,7 @@ import java.util.List;
 public record RingDelta(
     RingIdentity identity,
     List<RingVersion> versions,
-    TransferMarks marks,
+    RingProgress progress,
     AddressBook addresses,
     StagedChanges staged,
     MemberSupport support) {
@@ -38,7 +38,7 @@ public record RingDelta(
     return new RingDelta(
         identity,
         List.of(),
-        TransferMarks.none(RingId.NONE),
+        RingProgress.none(RingId.NONE),
         AddressBook.EMPTY,
         StagedChanges.none(RingId.NONE),
         MemberSupport.EMPTY);
@@ -51,7 +51,7 @@ public record RingDelta(
   /** Whether it contains only the identity, as in most messages of a steady ring. */
   boolean isEmpty() {
     return versions.isEmpty()
-        && marks.isEmpty()
+        && progress.isEmpty()
         && addresses.entries().isEmpty()
         && support.entries().isEmpty()
         && staged.equals(StagedChanges.none(RingId.NONE));
@@ -59,31 +59,31 @@ public record RingDelta(
 
   /** Replaces the identity. */
   RingDelta with(RingIdentity identity) {
-    return new RingDelta(identity, versions, marks, addresses, staged, support);
+    return new RingDelta(identity, versions, progress, addresses, staged, support);
   }
 
   /** Replaces the versions by this one. */
   public RingDelta with(RingVersion version) {
-    return new RingDelta(identity, List.of(version), marks, addresses, staged, support);
+    return new RingDelta(identity, List.of(version), progress, addresses, staged, support);
   }
 
-  /** Replaces the transfer marks. */
-  public RingDelta with(TransferMarks marks) {
-    return new RingDelta(identity, versions, marks, addresses, staged, support);
+  /** Replaces the transfer progress. */
+  public RingDelta with(RingProgress progress) {
+    return new RingDelta(identity, versions, progress, addresses, staged, support);
   }
 
   /** Replaces the addresses. */
   public RingDelta with(AddressBook book) {
-    return new RingDelta(identity, versions, marks, book, staged, support);
+    return new RingDelta(identity, versions, progress, book, staged, support);
   }
 
   /** Replaces the staged changes. */
   public RingDelta with(StagedChanges staged) {
-    return new RingDelta(identity, versions, marks, addresses, staged, support);
+    return new RingDelta(identity, versions, progress, addresses, staged, support);
   }
 
   /** Replaces the features of nodes. */
   public RingDelta with(MemberSupport support) {
-    return new RingDelta(identity, versions, marks, addresses, staged, support);
+    return new RingDelta(identity, versions, progress, addresses, staged, support);
   }
 }

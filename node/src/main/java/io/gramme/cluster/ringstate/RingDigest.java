@@ -12,7 +12,7 @@ import java.util.Objects;
  * @param root of the {@link RingIdentity}; {@link RingId#NONE} if there is no ring
  * @param version the current version
  * @param epoch of that version; 0 if there is no ring
- * @param progress digest of the transfer marks
+ * @param progress digest of the transfer progress
  * @param addresses digest of the addresses
  * @param staging digest of the staged changes
  * @param support digest of the features of nodes; 0 from a version that does not store them

@@ -9,7 +9,7 @@ import io.gramme.cluster.ringstate.RingProtocol.Introduce;
 import io.gramme.cluster.ringstate.RingProtocol.IntroductionReply;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.NodeId;
-import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.plan.PlanInputs;
 import io.gramme.platform.wire.ControlMessage;
 import java.time.Duration;
@@ -56,7 +56,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
    * The reply to {@link GetPlanInputs}.
    *
    * @param digest of the node's ring state
-   * @param page has the transfer marks that the node has received
+   * @param page has the transfer progress that the node has received
    */
   record PlanInputsReply(
       NodeId from, RingDigest digest, EncodedRingDelta page, StorageReport holdings)
@@ -65,19 +65,19 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
     /** The reply of a node after its storage report. If the report fails, the sizes are unknown. */
     static CompletionStage<PlanInputsReply> of(
         NodeId node, RingState state, CompletionStage<StorageReport> report) {
-      EncodedRingDelta marks = EncodedRingDelta.of(state.marks());
+      EncodedRingDelta progress = EncodedRingDelta.of(state.progress());
       return report
           .exceptionally(failure -> StorageReport.NONE)
-          .thenApply(stored -> new PlanInputsReply(node, state.digest(), marks, stored));
+          .thenApply(stored -> new PlanInputsReply(node, state.digest(), progress, stored));
     }
 
     /** This reply as the input of a plan. */
     PlanInputs.Report report() {
-      TransferMarks marks = page.decoded().marks();
+      RingProgress progress = page.decoded().progress();
       return new PlanInputs.Report(
           digest.version(),
           digest.epoch(),
-          marks.isEmpty() ? TransferMarks.none(digest.version()) : marks,
+          progress.isEmpty() ? RingProgress.none(digest.version()) : progress,
           holdings.partitionBytes(),
           holdings.freeBytes());
     }

@@ -16,7 +16,7 @@ import io.gramme.cluster.ringstate.RingProtocol.MeetMember;
 import io.gramme.cluster.ringstate.RingProtocol.Order;
 import io.gramme.cluster.ringstate.RingProtocol.Outcome;
 import io.gramme.cluster.ringstate.RingProtocol.ProposeVersion;
-import io.gramme.cluster.ringstate.RingProtocol.PublishMark;
+import io.gramme.cluster.ringstate.RingProtocol.PublishProgress;
 import io.gramme.cluster.ringstate.RingProtocol.Refused;
 import io.gramme.cluster.ringstate.RingProtocol.RingAdopted;
 import io.gramme.cluster.ringstate.RingProtocol.SnapshotRead;
@@ -90,7 +90,7 @@ public final class RingKeeper
     /** The ring state was read from disk or has changed. */
     void stateChanged(RingState state);
 
-    /** The current ring or its transfer marks have changed. It follows {@link #stateChanged}. */
+    /** The current ring or its transfer progress has changed. It follows {@link #stateChanged}. */
     void ringChanged(Ring ring);
 
     /** This node has made a change that all peers need. It follows {@link #stateChanged}. */
@@ -194,7 +194,7 @@ public final class RingKeeper
         .onCommand(Commit.class, commits::onCommit)
         .onCommand(Commits.CommitStep.class, this::onCommitStep)
         .onCommand(ProposeVersion.class, commits::onProposeVersion)
-        .onCommand(PublishMark.class, this::onPublishMark)
+        .onCommand(PublishProgress.class, this::onPublishProgress)
         .onCommand(Introduce.class, this::onIntroduce)
         .onCommand(IdentityChecks.ProbeStep.class, this::onProbeStep)
         .onCommand(MergeDelta.class, this::onMergeDelta)
@@ -304,8 +304,10 @@ public final class RingKeeper
     return new ChangesStaged(state.staged());
   }
 
-  private Effect<EncodedRingDelta, RingState> onPublishMark(RingState state, PublishMark marks) {
-    RingDelta delta = rules.mark(state, marks.of(), marks.partition(), marks.mark()).delta();
+  private Effect<EncodedRingDelta, RingState> onPublishProgress(
+      RingState state, PublishProgress message) {
+    RingDelta delta =
+        rules.publish(state, message.of(), message.partition(), message.reached()).delta();
     return journal.merge(state, delta, now -> dependencies.listener().changeMade(delta));
   }
 

@@ -5,7 +5,7 @@ import io.gramme.core.model.Deadline;
 import io.gramme.core.model.JournalError;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.RingId;
-import io.gramme.core.ring.TransferMark;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.core.ring.plan.Change;
 import io.gramme.core.ring.plan.MembershipPlan;
 import io.gramme.platform.wire.ControlMessage;
@@ -96,8 +96,8 @@ public interface RingProtocol {
   record Commit(RingId plan, boolean force, Deadline deadline, ActorRef<Outcome> replyTo)
       implements Order {}
 
-  /** Sets a transfer mark of this node for a partition that it gains. */
-  record PublishMark(RingId of, int partition, TransferMark mark) implements Command {}
+  /** Sets the transfer progress of this node for a partition that it gains. */
+  record PublishProgress(RingId of, int partition, TransferProgress reached) implements Command {}
 
   /** The result of a command. */
   sealed interface Outcome {}

@@ -10,9 +10,9 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.RingIdentity;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMark;
-import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.core.ring.plan.Change;
 import io.gramme.core.ring.plan.MembershipPlan;
 import io.gramme.core.ring.plan.PlanProblem;
@@ -199,11 +199,14 @@ record RingRules(NodeDescriptor self) {
         .isPresent();
   }
 
-  /** Sets a transfer mark. A merge ignores it if {@code of} is not the current version. */
-  Accept mark(RingState state, RingId of, int partition, TransferMark mark) {
+  /**
+   * Sets the transfer progress of this node. A merge ignores it if {@code of} is not the current
+   * version.
+   */
+  Accept publish(RingState state, RingId of, int partition, TransferProgress reached) {
     return new Accept(
         RingDelta.about(state.root())
-            .with(TransferMarks.none(of).with(partition, self.id(), mark)));
+            .with(RingProgress.none(of).with(partition, self.id(), reached)));
   }
 
   /** Checks the identity of a node by its address. */

@@ -6,16 +6,16 @@ import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.RingIdentity;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMarks;
 import io.gramme.documents.RingExchange;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * The data with which a new node can join a ring: the current version, its transfer marks, and the
- * addresses of its nodes. HTTP servers transfer it as bytes.
+ * The data with which a new node can join a ring: the current version, its transfer progress, and
+ * the addresses of its nodes. HTTP servers transfer it as bytes.
  *
  * @param delta has exactly one version
  */
@@ -52,7 +52,7 @@ public record RingSnapshot(RingDelta delta) {
     ByteWriter out = ByteWriter.growing(2048);
     out.writeByte(FORMAT).writeRaw(HexFormat.of().parseHex(delta.root().hex()));
     delta.versions().get(0).writeTo(out);
-    delta.marks().writeTo(out);
+    delta.progress().writeTo(out);
     delta.addresses().writeTo(out);
     return RingExchange.ofSnapshot(out.toByteArray(), delta.identity().founders());
   }
@@ -73,12 +73,12 @@ public record RingSnapshot(RingDelta delta) {
       for (int i = 0; i < root.length; i++) root[i] = (byte) in.readByte();
       RingId id = new RingId(HexFormat.of().formatHex(Arrays.copyOf(root, root.length)));
       RingVersion version = RingVersion.readFrom(in);
-      TransferMarks marks = TransferMarks.readFrom(in);
+      RingProgress progress = RingProgress.readFrom(in);
       AddressBook addresses = AddressBook.readFrom(in);
 
       String founders = new String(in.readRest().bytes(), StandardCharsets.US_ASCII);
       RingDelta delta = RingDelta.about(new RingIdentity(id, founders));
-      return new RingSnapshot(delta.with(version).with(marks).with(addresses));
+      return new RingSnapshot(delta.with(version).with(progress).with(addresses));
     } catch (IllegalArgumentException e) {
       throw new MalformedBytesException("invalid ring snapshot: " + e.getMessage());
     }

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The data about the ring that all its nodes share: ring versions, transfer marks, node addresses,
- * staged changes and the features of nodes. Immutable and thread-safe.
+ * The data about the ring that all its nodes share: ring versions, transfer progress, node
+ * addresses, staged changes and the features of nodes. Immutable and thread-safe.
  *
  * <p>Nodes {@link #merge} each other's states, whole or in parts. Nodes that received the same data
  * in any order have the same current version, and the same other parts. If two versions were
@@ -96,7 +96,7 @@ public final class RingState {
     return identity.root();
   }
 
-  /** The current ring with its transfer marks; empty if there is none. */
+  /** The current ring with its transfer progress; empty if there is none. */
   public Optional<Ring> ring() {
     return ring;
   }
@@ -146,7 +146,7 @@ public final class RingState {
   }
 
   /**
-   * This state merged with a delta. The merge ignores data of another ring, transfer marks and
+   * This state merged with a delta. The merge ignores data of another ring, transfer progress and
    * staged changes of other versions, and addresses and features of unrelated nodes.
    */
   public RingState merge(RingDelta delta) {
@@ -157,7 +157,7 @@ public final class RingState {
     for (RingVersion version : delta.versions()) adopted = adopted.adopt(version);
     if (adopted.isBlank()) return this;
     Ring before = adopted.ring.orElseThrow();
-    Ring after = before.with(before.marks().merge(delta.marks()));
+    Ring after = before.with(before.progress().merge(delta.progress()));
     StagedChanges changes = adopted.staged.merge(delta.staged());
     Set<NodeId> relevant = relevant(after, changes);
     AddressBook book = adopted.addresses.merge(delta.addresses()).only(relevant::contains);
@@ -195,19 +195,24 @@ public final class RingState {
     RingDelta delta = RingDelta.about(identity);
     if (isBlank()) return delta;
     Ring now = ring.orElseThrow();
-    return delta.with(now.version()).with(now.marks()).with(addresses).with(staged).with(support);
+    return delta
+        .with(now.version())
+        .with(now.progress())
+        .with(addresses)
+        .with(staged)
+        .with(support);
   }
 
-  /** The transfer marks only. */
-  RingDelta marks() {
+  /** The transfer progress only. */
+  RingDelta progress() {
     RingDelta delta = RingDelta.about(identity);
-    return ring.map(now -> delta.with(now.marks())).orElse(delta);
+    return ring.map(now -> delta.with(now.progress())).orElse(delta);
   }
 
   /** The whole state with all versions. */
   RingDelta history() {
     RingDelta delta = everything();
-    return new RingDelta(identity, versions, delta.marks(), addresses, staged, support);
+    return new RingDelta(identity, versions, delta.progress(), addresses, staged, support);
   }
 
   /**
@@ -242,7 +247,7 @@ public final class RingState {
         root(),
         now.id(),
         now.version().epoch(),
-        now.marks().digest(),
+        now.progress().digest(),
         addresses.digest(),
         staged.digest(),
         support.digest(),
@@ -256,7 +261,7 @@ public final class RingState {
     if (isBlank() || !own.isSameRing(other)) return delta;
     if (!own.version().equals(other.version()))
       return own.hasLaterVersionThan(other) ? everything() : delta;
-    if (own.progress() != other.progress()) delta = delta.with(ring.orElseThrow().marks());
+    if (own.progress() != other.progress()) delta = delta.with(ring.orElseThrow().progress());
     if (own.addresses() != other.addresses()) delta = delta.with(addresses);
     if (own.staging() != other.staging()) delta = delta.with(staged);
     if (own.support() != other.support()) delta = delta.with(support);

@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public final class Ballots {
 
-  /** The highest ballot. It leaves room for a ceiling below the counters of request marks. */
+  /** The highest ballot. It leaves room for a ceiling below the counters of request entries. */
   public static final long MAX = 1L << 61;
 
   /** The last id in the order of dots, so a proposal is the last of its siblings. */

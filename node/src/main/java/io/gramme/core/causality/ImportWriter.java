@@ -25,7 +25,7 @@ public record ImportWriter(long writerId, long run) {
 
   private static final int RANDOM_BITS = 20;
 
-  /** Counters from 2^62 on are {@linkplain RequestMark marks}. */
+  /** Counters from 2^62 on are {@linkplain RequestEntry request entries}. */
   private static final long MAX_RUN = (1L << 52) - 2;
 
   public ImportWriter {
@@ -49,7 +49,7 @@ public record ImportWriter(long writerId, long run) {
    * @param replaced stored versions that they supersede, beside those of earlier runs
    */
   public VersionVector past(Siblings replaced) {
-    VersionVector past = replaced.withoutEmptied().seen().withoutMarks();
+    VersionVector past = replaced.withoutEmptied().seen().withoutRequests();
     // A renewal may be under way. Those of its own versions would add an entry with each run.
     for (Version version : replaced.versions())
       if (!hasCreated(version)) past = past.join(RenewedVersion.allOf(version));
@@ -80,7 +80,7 @@ public record ImportWriter(long writerId, long run) {
       Expiry expiry) {
     State state =
         new State(past, StateNode.EMPTY)
-            .apply(edit, dot(sibling), HybridTime.ZERO, RequestMarks.NONE);
+            .apply(edit, dot(sibling), HybridTime.ZERO, RequestEntries.NONE);
     Payload payload =
         new DataTypeState(
             type,
@@ -110,7 +110,7 @@ public record ImportWriter(long writerId, long run) {
    * Whether a vector contains a dot of another import. No vnode or renewal reaches such counters.
    */
   public boolean hasOtherImportIn(VersionVector seen) {
-    return seen.withoutMarks().entries().stream()
+    return seen.withoutRequests().entries().stream()
         .filter(it -> !Ballots.isReserved(it.writerId()))
         .anyMatch(it -> it.writerId() != writerId && it.counter() > RenewedVersion.MAX_COUNTER);
   }

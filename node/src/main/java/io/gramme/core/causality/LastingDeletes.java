@@ -45,14 +45,14 @@ record LastingDeletes(Siblings states, Siblings deletes) {
    */
   VersionVector pastOf(Dot dot, HybridTime time, VersionVector all) {
     if (deletes.isEmpty()) return all;
-    return states.seen().with(dot, time).before(dot).withMarks(all.marks());
+    return states.seen().with(dot, time).before(dot).withRequests(all.requests());
   }
 
   /**
    * The delete that must be stored together with a new state; empty if the stored ones suffice.
    *
    * @param removed the dots that the update removes from the whole key
-   * @param all the dots that the update has merged, with the marks of the state
+   * @param all the dots that the update has merged, with the request entries of the state
    */
   Optional<Version> beside(Version state, DataType type, VersionVector removed, VersionVector all) {
     if (removed.isEmpty()
@@ -61,11 +61,11 @@ record LastingDeletes(Siblings states, Siblings deletes) {
     long writerId = Ballots.unreserved(state.dot().writerId() + WRITER_ID_OFFSET);
     Dot dot = new Dot(writerId, state.dot().counter());
     VersionVector dots = deletes.seen().join(removed.within(all)).before(dot);
-    // A mark without its dot would let later removes wait for a state that has expired.
-    VersionVector past = dots.withMarks(all.marks().within(dots));
+    // A request entry without its dot would let later removes wait for a state that has expired.
+    VersionVector past = dots.withRequests(all.requests().within(dots));
     State rest =
         new State(past, deletes.state().root())
-            .apply(StateEdit.remove(removed), dot, state.time(), RequestMarks.NONE);
+            .apply(StateEdit.remove(removed), dot, state.time(), RequestEntries.NONE);
     Payload payload =
         rest.root().isEmpty()
             ? new Tombstone()

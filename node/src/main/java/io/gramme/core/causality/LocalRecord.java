@@ -35,18 +35,18 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
    * @param payload value with a fixed expiry time, or tombstone
    * @param time time of the request
    * @param vectorLimit maximum number of writer ids in the version's past; at least 1
-   * @param marks computes the version's marks from those of its past
+   * @param requests computes the version's request entries from those of its past
    */
   public record Write(
       VersionVector seen,
       Payload payload,
       HybridTime time,
       int vectorLimit,
-      RequestMarks.Change marks) {
+      RequestEntries.Change requests) {
 
-    /** A write without marks, for last-write-wins. */
+    /** A write without request entries, for last-write-wins. */
     public Write(VersionVector seen, Payload payload, HybridTime time, int vectorLimit) {
-      this(seen, payload, time, vectorLimit, RequestMarks.Change.DROP_ALL);
+      this(seen, payload, time, vectorLimit, RequestEntries.Change.DROP_ALL);
     }
   }
 
@@ -56,7 +56,7 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
    * @param edit changes to the state; its removes name the versions that the client has read
    * @param seen versions that the client has read
    * @param time time of the request
-   * @param marks computes the version's marks for its dot
+   * @param requests computes the version's request entries for its dot
    * @param expiry earliest end of the key; a lifetime counts from the time of the version
    */
   public record Update(
@@ -64,7 +64,7 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
       StateEdit edit,
       VersionVector seen,
       HybridTime time,
-      Function<Dot, RequestMarks> marks,
+      Function<Dot, RequestEntries> requests,
       Expiry expiry) {
 
     /** An update without a lifetime. */
@@ -73,8 +73,8 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
         StateEdit edit,
         VersionVector seen,
         HybridTime time,
-        Function<Dot, RequestMarks> marks) {
-      this(type, edit, seen, time, marks, Expiry.NEVER);
+        Function<Dot, RequestEntries> requests) {
+      this(type, edit, seen, time, requests, Expiry.NEVER);
     }
   }
 
@@ -138,10 +138,10 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
     boolean canContinue = canContinue(seen, incarnation) && !siblings.hasStateBeyond(seen);
     Dot dot = nextDot(canContinue, incarnation, writerIds);
     HybridTime time = write.time().atLeastAfter(seen.latestTime());
-    VersionVector read = seen.withoutMarks();
+    VersionVector read = seen.withoutRequests();
     VersionVector past = read.pruned(write.vectorLimit());
-    RequestMarks marks = write.marks().apply(seen.marks(), dot);
-    Version version = new Version(dot, time, past.withMarks(marks), write.payload());
+    RequestEntries requests = write.requests().apply(seen.requests(), dot);
+    Version version = new Version(dot, time, past.withRequests(requests), write.payload());
     return new Written(with(version, incarnation), version, read.size() - past.size());
   }
 
@@ -173,13 +173,13 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
             // A dot covers all earlier ones of its writer id, also those of expired states.
             && before.seen().counterOf(dots.writerId()) == dots.counter();
     Dot dot = nextDot(canContinue, incarnation, writerIds);
-    RequestMarks marks = update.marks().apply(dot);
-    VersionVector past = before.seen().withMarks(marks);
-    State applied = new State(past, before.root()).apply(update.edit(), dot, time, marks);
-    // Only a remove that waits adds marks to those of the version.
+    RequestEntries requests = update.requests().apply(dot);
+    VersionVector past = before.seen().withRequests(requests);
+    State applied = new State(past, before.root()).apply(update.edit(), dot, time, requests);
+    // Only a remove that waits adds request entries to those of the version.
     boolean mayWait = !pending.isEmpty() || !past.covers(update.seen());
     State after =
-        (mayWait ? Twins.of(applied) : Twins.of(marks)).afterUpdate(update.type(), applied);
+        (mayWait ? Twins.of(applied) : Twins.of(requests)).afterUpdate(update.type(), applied);
     Expiry end = update.expiry().writtenAt(versionTime.millis());
     LastingDeletes parts = LastingDeletes.of(current, before);
     Payload payload = new StateExpiry(parts.states()).payloadOf(update.type(), after, end);
@@ -221,7 +221,7 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
   private boolean canContinue(VersionVector seen, long incarnation) {
     return dots.counter() > 0
         && !dots.isVote()
-        && dots.counter() < RequestMark.MAX_COUNTER
+        && dots.counter() < RequestEntry.MAX_COUNTER
         && dots.incarnation() == incarnation
         && seen.counterOf(dots.writerId()) <= dots.counter()
         && siblings.seen().counterOf(dots.writerId()) <= dots.counter();

@@ -62,27 +62,27 @@ public final class RenewedVersion {
     return longest;
   }
 
-  /** An expired copy has no value to compare, but the mark of its request. */
+  /** An expired copy has no value to compare, but the entry of its request. */
   private static Optional<Version> renewedAs(Version renewal, Version copy) {
     long expiryMillis = renewal.dot().counter();
     if (prolongs(renewal, copy.payload())) return of(copy, expiryMillis);
     if (!copy.isTombstone()) return Optional.empty();
-    Optional<RequestMark.Request> request = markOf(renewal).map(RequestMark::request);
-    return markOf(copy)
-        .filter(mark -> request.equals(Optional.of(mark.request())))
+    Optional<RequestEntry.Request> request = requestEntryOf(renewal).map(RequestEntry::request);
+    return requestEntryOf(copy)
+        .filter(entry -> request.equals(Optional.of(entry.request())))
         .flatMap(
-            mark ->
-                derived(copy, new Dot(writerIdOf(mark.dot()), expiryMillis), renewal.payload()));
+            entry ->
+                derived(copy, new Dot(writerIdOf(entry.dot()), expiryMillis), renewal.payload()));
   }
 
   private static boolean isRenewal(Version version) {
     return version.expiresMillis().orElse(0) == version.dot().counter();
   }
 
-  /** The mark of the write that has created a version, or the original of a renewal. */
-  private static Optional<RequestMark> markOf(Version version) {
+  /** The request entry of the write that has created a version, or the original of a renewal. */
+  private static Optional<RequestEntry> requestEntryOf(Version version) {
     Dot dot = version.dot();
-    return version.past().marks().list().stream()
+    return version.past().requests().list().stream()
         .filter(it -> it.dot().equals(dot) || writerIdOf(it.dot()) == dot.writerId())
         .findFirst();
   }

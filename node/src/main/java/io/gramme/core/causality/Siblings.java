@@ -157,7 +157,7 @@ public record Siblings(List<Version> versions) {
     Version newest = newest().versions.get(0);
     if (newest.seen().covers(hidden)) return newest();
     long writerId = newest.dot().writerId();
-    VersionVector all = newest.seen().join(hidden).withoutMarks();
+    VersionVector all = newest.seen().join(hidden).withoutRequests();
     Dot last = new Dot(writerId, all.counterOf(writerId));
     return of(new Version(last, newest.time(), all.before(last), newest.payload()));
   }
@@ -177,24 +177,24 @@ public record Siblings(List<Version> versions) {
   /** What a client that reads these siblings sends with its next write. */
   public VersionVector context() {
     VersionVector seen = withoutEmptied().seen();
-    RequestMarks marks = seen.marks();
-    RequestMarks bounded = marks.retained(RequestMarks.Limits.VALUE, 0);
-    return bounded == marks ? seen : seen.withMarks(bounded);
+    RequestEntries requests = seen.requests();
+    RequestEntries bounded = requests.retained(RequestEntries.Limits.VALUE, 0);
+    return bounded == requests ? seen : seen.withRequests(bounded);
   }
 
   /**
    * The writes that a remove from this convergent data type concerns. A remove of writes that have
-   * not arrived keeps their marks, so that it also finds their twins.
+   * not arrived keeps their request entries, so that it also finds their twins.
    *
    * @param context what the client has read
    */
   public VersionVector removedBy(VersionVector context) {
-    if (!context.hasMarks()) return context;
+    if (!context.hasRequests()) return context;
     VersionVector stored = seen();
     VersionVector read =
         dataType()
             .map(type -> Twins.readBy(context, type, stored))
-            .orElseGet(context::withoutMarks);
+            .orElseGet(context::withoutRequests);
     return read.join(context.beyond(stored));
   }
 
@@ -204,7 +204,7 @@ public record Siblings(List<Version> versions) {
    */
   public Siblings distinct() {
     if (versions.size() < 2 || dataType().isPresent()) return this;
-    Twins twins = Twins.of(seen().marks());
+    Twins twins = Twins.of(seen().requests());
     return twins.isEmpty() ? this : new Siblings(twins.distinct(versions));
   }
 

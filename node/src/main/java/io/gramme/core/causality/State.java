@@ -33,10 +33,10 @@ public record State(VersionVector seen, StateNode root) {
    *
    * @param dot name of the write, which no vector covers yet
    * @param time time of the write
-   * @param marks the marks of {@link #seen}
+   * @param requests the request entries of {@link #seen}
    */
-  State apply(StateEdit edit, Dot dot, HybridTime time, RequestMarks marks) {
-    StateNode edited = new StateUpdate(seen, dot, time, marks.dots()).apply(root, edit);
+  State apply(StateEdit edit, Dot dot, HybridTime time, RequestEntries requests) {
+    StateNode edited = new StateUpdate(seen, dot, time, requests.dots()).apply(root, edit);
     return new State(seen.with(dot, time), edited);
   }
 
@@ -73,11 +73,14 @@ public record State(VersionVector seen, StateNode root) {
     return new State(seen, root);
   }
 
-  /** Reads only the root. Empty if a remove below it may have marks, which name further twins. */
+  /**
+   * Reads only the root. Empty if a remove below it may have request entries, which name further
+   * twins.
+   */
   static Optional<State> decodeRoot(byte[] bytes, VersionVector seen) {
     ByteReader in = ByteReader.of(bytes);
     WriterTable writers = readWriters(in);
-    return writers.isWithin(seen.withoutMarks())
+    return writers.isWithin(seen.withoutRequests())
         ? Optional.of(new State(seen, StateNode.readAlone(in, writers)))
         : Optional.empty();
   }

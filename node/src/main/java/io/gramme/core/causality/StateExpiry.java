@@ -113,6 +113,6 @@ record StateExpiry(Siblings siblings) {
                 .filter(it -> it.isEmptiedState() && followsDelete(it))
                 .toList())
         .seen()
-        .withoutMarks();
+        .withoutRequests();
   }
 }

@@ -11,9 +11,9 @@ import java.util.Set;
  * @param seen writes that the state reflects
  * @param dot name of the new write
  * @param time time of the new write
- * @param marked dots that may have a twin
+ * @param possibleTwins dots that may have a twin
  */
-record StateUpdate(VersionVector seen, Dot dot, HybridTime time, Set<Dot> marked) {
+record StateUpdate(VersionVector seen, Dot dot, HybridTime time, Set<Dot> possibleTwins) {
 
   /** The highest number of earlier dots of one writer id that a node keeps beside a new one. */
   private static final int MAX_EARLIER_DOTS = 8;
@@ -38,12 +38,13 @@ record StateUpdate(VersionVector seen, Dot dot, HybridTime time, Set<Dot> marked
 
   /**
    * A dot stands for the dots that it replaces only if every reader of it has seen those too. That
-   * is false for the reader of a twin. A marked dot without content therefore replaces no dot of
-   * another writer id, and those of its own only below one that has no twin.
+   * is false for the reader of a twin. A dot with a request entry and without content therefore
+   * replaces no dot of another writer id, and those of its own only below one that has no twin.
    */
   private SortedEntries<Dot, Blob> withEarlier(
       SortedEntries<Dot, Blob> changed, SortedEntries<Dot, Blob> earlier) {
-    if (earlier.isEmpty() || !marked.contains(dot) || !changed.containsKey(dot)) return changed;
+    if (earlier.isEmpty() || !possibleTwins.contains(dot) || !changed.containsKey(dot))
+      return changed;
     if (changed.getOrDefault(dot, Blob.EMPTY).size() > 0) return changed;
     return earlier.only(it -> isNeeded(it, earlier.keys())).with(changed);
   }
@@ -52,7 +53,7 @@ record StateUpdate(VersionVector seen, Dot dot, HybridTime time, Set<Dot> marked
     int later = 0;
     for (Dot other : all) {
       if (other.writerId() != earlier.writerId() || other.counter() <= earlier.counter()) continue;
-      if (!marked.contains(other) || ++later == MAX_EARLIER_DOTS) return false;
+      if (!possibleTwins.contains(other) || ++later == MAX_EARLIER_DOTS) return false;
     }
     return true;
   }

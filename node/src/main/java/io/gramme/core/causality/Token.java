@@ -37,7 +37,7 @@ public record Token(VersionVector dots, List<NodeId> sources) {
   private static final int CHECKSUM_BYTES = 4;
 
   public Token {
-    dots = dots.withoutMarks().pruned(MAX_WRITERS);
+    dots = dots.withoutRequests().pruned(MAX_WRITERS);
     sources = dots.isEmpty() ? List.of() : sources.stream().distinct().limit(MAX_SOURCES).toList();
   }
 

@@ -24,16 +24,16 @@ import java.util.function.Predicate;
  */
 record Twins(Map<Dot, Set<Dot>> copies) {
 
-  static Twins of(RequestMarks marks) {
+  static Twins of(RequestEntries requests) {
     Map<Dot, Set<Dot>> copies = new HashMap<>();
-    for (Set<Dot> dots : marks.twins()) for (Dot dot : dots) copies.put(dot, dots);
+    for (Set<Dot> dots : requests.twins()) for (Dot dot : dots) copies.put(dot, dots);
     return new Twins(copies);
   }
 
   /** The twins of the writes that a state reflects, and of those for which its removes wait. */
   static Twins of(State state) {
-    return state.seen().hasMarks()
-        ? of(state.seen().join(state.root().allPending()).marks())
+    return state.seen().hasRequests()
+        ? of(state.seen().join(state.root().allPending()).requests())
         : new Twins(Map.of());
   }
 
@@ -45,7 +45,7 @@ record Twins(Map<Dot, Set<Dot>> copies) {
       return of(merged).withoutRemoved(merged);
     }
     VersionVector seen = siblings.seen();
-    Twins twins = of(seen.marks());
+    Twins twins = of(seen.requests());
     List<Version> current = new ArrayList<>(versions);
     current.removeIf(
         it -> versions.stream().anyMatch(other -> twins.isBehind(it.seen(), other.seen())));
@@ -80,14 +80,14 @@ record Twins(Map<Dot, Set<Dot>> copies) {
   }
 
   /**
-   * The dots that a client has read, without marks. It has read all of a sketch if that adds only
-   * twins to its context.
+   * The dots that a client has read, without request entries. It has read all of a sketch if that
+   * adds only twins to its context.
    */
   static VersionVector readBy(VersionVector context, DataType type, VersionVector stored) {
-    VersionVector read = context.withoutMarks();
+    VersionVector read = context.withoutRequests();
     boolean hasReadAll =
-        isSketch(type) && of(stored.join(context).marks()).addsOnlyTwins(stored, read);
-    return hasReadAll ? read.join(stored.withoutMarks()) : read;
+        isSketch(type) && of(stored.join(context).requests()).addsOnlyTwins(stored, read);
+    return hasReadAll ? read.join(stored.withoutRequests()) : read;
   }
 
   private static boolean isSketch(DataType type) {
@@ -165,7 +165,7 @@ record Twins(Map<Dot, Set<Dot>> copies) {
 
   /** Whether {@code other} has seen each write of {@code one}, or a twin of it. */
   private boolean addsOnlyTwins(VersionVector one, VersionVector other) {
-    for (Entry entry : one.withoutMarks().beyond(other).entries()) {
+    for (Entry entry : one.withoutRequests().beyond(other).entries()) {
       for (long n = other.counterOf(entry.writerId()) + 1; n <= entry.counter(); n++) {
         Set<Dot> twins = twinsOf(new Dot(entry.writerId(), n));
         if (twins.stream().noneMatch(other::covers)) return false;

@@ -28,7 +28,7 @@ import java.util.OptionalLong;
  * @param dot name of the version
  * @param time time of its request, see {@link WriteIdentity}
  * @param past dots that the client had read; never contains the version's own dot, but may contain
- *     its mark
+ *     its request entry
  * @param payload value with its expiry time, tombstone, or state of a convergent data type
  */
 public record Version(Dot dot, HybridTime time, VersionVector past, Payload payload) {

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 
 /**
  * A set of dots without gaps: for each writer id, all dots from 1 to a counter (Parker et al. 1983;
- * Dynamo §4.4). It also carries the {@link RequestMarks} of its recent dots.
+ * Dynamo §4.4). It also carries the {@link RequestEntries} of its recent dots.
  *
- * @param entries one entry per writer id and one per mark, in the unsigned order of their ids
+ * @param entries one per writer id and one per request entry, in the unsigned order of their ids
  */
 public record VersionVector(List<Entry> entries) {
 
@@ -76,34 +76,37 @@ public record VersionVector(List<Entry> entries) {
   }
 
   /** The requests that created the recent dots. */
-  public RequestMarks marks() {
-    if (!hasMarks()) return RequestMarks.NONE;
-    List<RequestMark> marks = new ArrayList<>(entries.size());
-    for (Entry entry : entries) if (RequestMark.isMark(entry)) marks.add(RequestMark.of(entry));
-    return new RequestMarks(marks);
+  public RequestEntries requests() {
+    if (!hasRequests()) return RequestEntries.NONE;
+    List<RequestEntry> requests = new ArrayList<>(entries.size());
+    for (Entry entry : entries)
+      if (RequestEntry.isRequestEntry(entry)) requests.add(RequestEntry.of(entry));
+    return new RequestEntries(requests);
   }
 
-  /** The same dots with other marks. */
-  public VersionVector withMarks(RequestMarks marks) {
-    if (marks.list().isEmpty()) return withoutMarks();
+  /** The same dots with other request entries. */
+  public VersionVector withRequests(RequestEntries requests) {
+    if (requests.list().isEmpty()) return withoutRequests();
     SortedMap<Long, Entry> byId = new TreeMap<>(Long::compareUnsigned);
-    for (RequestMark mark : marks.list()) {
-      Entry entry = mark.toEntry();
+    for (RequestEntry request : requests.list()) {
+      Entry entry = request.toEntry();
       byId.put(entry.writerId(), entry);
     }
-    for (Entry entry : entries) if (!RequestMark.isMark(entry)) byId.put(entry.writerId(), entry);
+    for (Entry entry : entries)
+      if (!RequestEntry.isRequestEntry(entry)) byId.put(entry.writerId(), entry);
     return new VersionVector(List.copyOf(byId.values()));
   }
 
-  /** The same dots without marks. */
-  public VersionVector withoutMarks() {
-    return hasMarks()
-        ? new VersionVector(entries.stream().filter(it -> !RequestMark.isMark(it)).toList())
+  /** The same dots without request entries. */
+  public VersionVector withoutRequests() {
+    return hasRequests()
+        ? new VersionVector(
+            entries.stream().filter(it -> !RequestEntry.isRequestEntry(it)).toList())
         : this;
   }
 
-  boolean hasMarks() {
-    for (Entry entry : entries) if (RequestMark.isMark(entry)) return true;
+  boolean hasRequests() {
+    for (Entry entry : entries) if (RequestEntry.isRequestEntry(entry)) return true;
     return false;
   }
 
@@ -132,16 +135,16 @@ public record VersionVector(List<Entry> entries) {
     return new VersionVector(kept);
   }
 
-  /** The entries and marks with dots that {@code other} does not contain. */
+  /** The entries, also those of requests, with dots that {@code other} does not contain. */
   public VersionVector beyond(VersionVector other) {
     if (isEmpty() || other.covers(this)) return EMPTY;
     return new VersionVector(entries.stream().filter(entry -> !other.covers(entry)).toList());
   }
 
-  /** The dots that {@code other} contains too, without marks. */
+  /** The dots that {@code other} contains too, without request entries. */
   VersionVector within(VersionVector other) {
     List<Entry> common = new ArrayList<>(entries.size());
-    for (Entry entry : withoutMarks().entries) {
+    for (Entry entry : withoutRequests().entries) {
       long counter = Math.min(entry.counter(), other.counterOf(entry.writerId()));
       if (counter > 0) common.add(new Entry(entry.writerId(), counter, entry.time()));
     }
@@ -160,8 +163,8 @@ public record VersionVector(List<Entry> entries) {
   }
 
   private boolean covers(Entry entry) {
-    return RequestMark.isMark(entry)
-        ? covers(RequestMark.of(entry).dot())
+    return RequestEntry.isRequestEntry(entry)
+        ? covers(RequestEntry.of(entry).dot())
         : counterOf(entry.writerId()) >= entry.counter();
   }
 
@@ -183,7 +186,7 @@ public record VersionVector(List<Entry> entries) {
   public HybridTime latestTime() {
     HybridTime latest = HybridTime.ZERO;
     for (Entry entry : entries)
-      if (!RequestMark.isMark(entry)) latest = HybridTime.latest(latest, entry.time());
+      if (!RequestEntry.isRequestEntry(entry)) latest = HybridTime.latest(latest, entry.time());
     return latest;
   }
 

@@ -7,7 +7,7 @@ import io.gramme.core.codec.MalformedBytesException;
 /**
  * The time and the name of one request that writes. Its origin, the node that receives it or the
  * Java client, fixes both before it asks a replica. All copies of the request therefore have the
- * same time, however late they run, and {@link RequestMarks} can tell that they are copies.
+ * same time, however late they run, and {@link RequestEntries} can tell that they are copies.
  *
  * @param time time of the version, unless the client has read a later one
  * @param nonce random number of {@link #NONCE_BITS} bits, which distinguishes the requests of one
@@ -16,7 +16,7 @@ import io.gramme.core.codec.MalformedBytesException;
  */
 public record WriteIdentity(HybridTime time, long nonce, Attempt attempt) {
 
-  /** The size of a nonce: all that a {@link RequestMark} has room for. */
+  /** The size of a nonce: all that a {@link RequestEntry} has room for. */
   public static final int NONCE_BITS = 43;
 
   /** The identity of a write that has none yet. */

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  * Immutable and thread-safe.
  *
  * <p>It computes each preference list once, so later calls cost an array access. A ring with more
- * transfer marks shares these lists.
+ * transfer progress shares these lists.
  *
  * <p>For a moving partition, S(n) are the first n nodes of its preference list before the change,
  * and T(n) those after it. {@link Stage} defines which of them count.
@@ -32,7 +32,7 @@ public final class Ring {
 
   private static final int BITS_OF_LEAVING_NODES = 16;
 
-  /** The parts that transfer marks do not change. */
+  /** The parts that transfer progress does not change. */
   private record Base(
       RingVersion version,
       RingId id,
@@ -66,18 +66,18 @@ public final class Ring {
   }
 
   private final Base base;
-  private final TransferMarks marks;
+  private final RingProgress progress;
   private final Stage[] stages;
   private final boolean isSettled;
   private final Set<NodeId> participants;
   private final Set<NodeId> departing;
 
-  private Ring(Base base, TransferMarks marks) {
-    if (!marks.of().equals(base.id()))
+  private Ring(Base base, RingProgress progress) {
+    if (!progress.of().equals(base.id()))
       throw new IllegalArgumentException(
-          "transfer marks of ring " + marks.of() + " do not apply to ring " + base.id());
+          "transfer progress of ring " + progress.of() + " does not apply to ring " + base.id());
     this.base = base;
-    this.marks = marks;
+    this.progress = progress;
     this.stages = new Stage[base.version().partitions()];
     boolean settled = true;
     for (int p = 0; p < stages.length; p++) {
@@ -92,37 +92,37 @@ public final class Ring {
             .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** The ring of a version without transfer marks. */
+  /** The ring of a version without transfer progress. */
   public static Ring of(RingVersion version) {
     Base base = Base.of(version);
-    return new Ring(base, TransferMarks.none(base.id()));
+    return new Ring(base, RingProgress.none(base.id()));
   }
 
   /**
-   * The ring of a version with its transfer marks.
+   * The ring of a version with its transfer progress.
    *
-   * @throws IllegalArgumentException if the marks belong to another version
+   * @throws IllegalArgumentException if the progress belongs to another version
    */
-  public static Ring of(RingVersion version, TransferMarks marks) {
-    return new Ring(Base.of(version), marks);
+  public static Ring of(RingVersion version, RingProgress progress) {
+    return new Ring(Base.of(version), progress);
   }
 
   /**
-   * This version with other transfer marks. It shares everything else with this ring, so it is
+   * This version with other transfer progress. It shares everything else with this ring, so it is
    * cheap.
    *
-   * @throws IllegalArgumentException if the marks belong to another version
+   * @throws IllegalArgumentException if the progress belongs to another version
    */
-  public Ring with(TransferMarks other) {
-    return other.equals(marks) ? this : new Ring(base, other);
+  public Ring with(RingProgress other) {
+    return other.equals(progress) ? this : new Ring(base, other);
   }
 
   private Stage stageOf(int partition) {
     boolean ready = true;
     boolean complete = true;
     for (NodeId node : base.lists().gaining(partition)) {
-      ready &= marks.has(partition, node, TransferMark.READY);
-      complete &= marks.has(partition, node, TransferMark.COMPLETE);
+      ready &= progress.has(partition, node, TransferProgress.READY);
+      complete &= progress.has(partition, node, TransferProgress.COMPLETE);
     }
     if (complete) return Stage.SETTLED;
     return ready ? Stage.JOINT : Stage.PENDING;
@@ -153,9 +153,9 @@ public final class Ring {
     return base.id();
   }
 
-  /** The transfer marks of this ring. */
-  public TransferMarks marks() {
-    return marks;
+  /** The transfer progress of this ring. */
+  public RingProgress progress() {
+    return progress;
   }
 
   /** The number of partitions. */
@@ -249,7 +249,7 @@ public final class Ring {
   }
 
   /**
-   * The nodes that must set {@link TransferMark#COMPLETE} before the partition settles, in the
+   * The nodes that must set {@link TransferProgress#COMPLETE} before the partition settles, in the
    * order of the target; empty after that. An old replica can be among them, if its position
    * improves or if it collects the keys of leaving nodes or for further replicas.
    */
@@ -408,7 +408,7 @@ public final class Ring {
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof Ring ring && id().equals(ring.id()) && marks.equals(ring.marks);
+    return other instanceof Ring ring && id().equals(ring.id()) && progress.equals(ring.progress);
   }
 
   @Override

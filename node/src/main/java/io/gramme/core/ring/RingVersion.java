@@ -117,17 +117,17 @@ public record RingVersion(
    *
    * @param author the node that commits the version
    * @param time now, in milliseconds since 1970
-   * @param soFar the transfer marks of this version. Settled partitions move from this version's
+   * @param soFar the transfer progress of this version. Settled partitions move from this version's
    *     layout, the others from their previous one
    */
   public RingVersion next(
-      NodeId author, long time, Collection<Member> changed, TransferMarks soFar) {
+      NodeId author, long time, Collection<Member> changed, RingProgress soFar) {
     return next(author, time, NewMembership.to(changed), soFar);
   }
 
   /** The same for a change that also removes or replaces nodes. */
   public RingVersion next(
-      NodeId author, long time, NewMembership newMembership, TransferMarks soFar) {
+      NodeId author, long time, NewMembership newMembership, RingProgress soFar) {
     return next(author, time, newMembership, soFar, replicas);
   }
 
@@ -138,7 +138,7 @@ public record RingVersion(
    *     replicas change
    */
   public RingVersion next(
-      NodeId author, long time, NewMembership newMembership, TransferMarks soFar, int maxReplicas) {
+      NodeId author, long time, NewMembership newMembership, RingProgress soFar, int maxReplicas) {
     Claim claim = new Claim(newMembership.members(), partitions(), replicas);
     Layout target =
         new Layout(claim.members(), claim.next(claim(), newMembership.inherited(owners)));

@@ -3,7 +3,7 @@ package io.gramme.repair.antientropy;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
-import io.gramme.core.ring.TransferMark;
+import io.gramme.core.ring.TransferProgress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -378,7 +378,7 @@ public final class SessionScheduler {
     if (!ring.gaining(partition).contains(node)) return false;
     int before = ring.originList(partition).indexOf(node);
     return (before < 0 || before >= maxReplicas)
-        && !ring.marks().has(partition, node, TransferMark.READY);
+        && !ring.progress().has(partition, node, TransferProgress.READY);
   }
 
   /** An old and a new replica can have the same rank. Then the earlier node of the list starts. */

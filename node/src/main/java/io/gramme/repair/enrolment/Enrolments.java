@@ -6,7 +6,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.Stage;
-import io.gramme.core.ring.TransferMark;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.repair.Host;
 import io.gramme.repair.Worker;
 import io.gramme.repair.antientropy.AntiEntropy;
@@ -238,15 +238,13 @@ public final class Enrolments implements Worker {
         && enrolment.lossCount() == dependencies.lossCount().applyAsLong(partition);
   }
 
-  /**
-   * A new replica with the mark COMPLETE has lost its entry, or the type is newer than the mark.
-   */
+  /** A new replica that is COMPLETE has lost its entry, or the type is newer than the transfer. */
   private boolean mustEnrol(int partition) {
     if (requests.containsKey(partition)) return true;
     if (dependencies.standing().apply(partition) != Standing.NOT_VOTING) return false;
     Ring now = ring.orElseThrow();
     return now.groups(partition, now.version().replicas()).get(0).contains(self)
-        || now.marks().has(partition, self, TransferMark.COMPLETE);
+        || now.progress().has(partition, self, TransferProgress.COMPLETE);
   }
 
   /** A round that cannot end must not take the place of one that can. */

@@ -8,7 +8,7 @@ import java.util.function.IntPredicate;
 
 /**
  * Builds the secondary indexes of the partitions that need it, one after the other and in slices. A
- * first pass needs no slices: it reads the marks and completes the empty partitions.
+ * first pass needs no slices: it reads the completion notes and completes the empty partitions.
  */
 public final class IndexBuildPlan implements ScanPlan {
 

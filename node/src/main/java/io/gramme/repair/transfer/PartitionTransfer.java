@@ -5,7 +5,7 @@ import io.gramme.cluster.liveness.Peers;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
-import io.gramme.core.ring.TransferMark;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.repair.ActorHost;
 import io.gramme.repair.transfer.TransfersView.Incoming;
 import io.gramme.repair.transfer.TransfersView.Phase;
@@ -168,11 +168,11 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
   }
 
   @Override
-  public void publish(TransferMark mark) {
+  public void publish(TransferProgress reached) {
     getContext()
         .getLog()
-        .debug("Partition {}: published transfer mark {}", request.partition(), mark);
-    request.dependencies().marks().publish(request.of(), request.partition(), mark);
+        .debug("Partition {}: published transfer progress {}", request.partition(), reached);
+    request.dependencies().progress().publish(request.of(), request.partition(), reached);
   }
 
   private Incoming view() {

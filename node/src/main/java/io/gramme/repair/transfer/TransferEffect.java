@@ -2,7 +2,7 @@ package io.gramme.repair.transfer;
 
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.NodeId;
-import io.gramme.core.ring.TransferMark;
+import io.gramme.core.ring.TransferProgress;
 import java.time.Duration;
 
 /** An effect of a {@link TransferRound} that the {@link TransferRunner} performs. */
@@ -75,11 +75,11 @@ sealed interface TransferEffect {
     }
   }
 
-  /** Publishes the transfer mark of this node to all members. */
-  record Publish(TransferMark mark) implements TransferEffect {
+  /** Publishes the transfer progress of this node to all members. */
+  record Publish(TransferProgress reached) implements TransferEffect {
     @Override
     public void performOn(Shell shell) {
-      shell.publish(mark);
+      shell.publish(reached);
     }
   }
 
@@ -117,7 +117,7 @@ sealed interface TransferEffect {
 
     void enrol();
 
-    void publish(TransferMark mark);
+    void publish(TransferProgress reached);
 
     void fence(NodeId holder);
 

@@ -5,7 +5,7 @@ import io.gramme.core.machine.Step;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.Stage;
-import io.gramme.core.ring.TransferMark;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.repair.transfer.TransferEffect.Compare;
 import io.gramme.repair.transfer.TransferEffect.DeleteCheckpoint;
 import io.gramme.repair.transfer.TransferEffect.Enrol;
@@ -50,7 +50,7 @@ import java.util.stream.Stream;
  * further replicas by a third comparison ({@link Spreading}) before it publishes COMPLETE.
  *
  * <p>No failure ends the round: it retries the same step after a backoff. After a crash, the node
- * continues at its checkpoint or at the transfer mark that it has published. Late and repeated
+ * continues at its checkpoint or at the transfer progress that it has published. Late and repeated
  * replies have no effect.
  */
 sealed interface TransferRound {
@@ -118,7 +118,7 @@ sealed interface TransferRound {
     return Step.to(this);
   }
 
-  /** The stage or a transfer mark may have changed. */
+  /** The stage or the transfer progress may have changed. */
   default Step<TransferRound, TransferEffect> onRingView(RingView view) {
     return view.stage() == Stage.SETTLED ? Finished.now() : Step.to(with(progress().with(view)));
   }
@@ -128,10 +128,10 @@ sealed interface TransferRound {
     return Step.to(with(progress().with(reachable)));
   }
 
-  TransferProgress progress();
+  TransferRoundProgress progress();
 
   /** The same state with other progress. */
-  TransferRound with(TransferProgress progress);
+  TransferRound with(TransferRoundProgress progress);
 
   /**
    * The nodes that take part.
@@ -185,39 +185,39 @@ sealed interface TransferRound {
   /**
    * The state of the partition in this node's ring.
    *
-   * @param mark the transfer mark of this node; empty before the first
+   * @param reached the transfer progress of this node; empty before READY
    */
-  record RingView(Stage stage, Optional<TransferMark> mark) {
+  record RingView(Stage stage, Optional<TransferProgress> reached) {
 
     static RingView of(NodeId self, Ring ring, int partition) {
-      Optional<TransferMark> mark = Optional.empty();
-      for (TransferMark each : TransferMark.values())
-        if (ring.marks().has(partition, self, each)) mark = Optional.of(each);
-      return new RingView(ring.stage(partition), mark);
+      Optional<TransferProgress> reached = Optional.empty();
+      for (TransferProgress each : TransferProgress.values())
+        if (ring.progress().has(partition, self, each)) reached = Optional.of(each);
+      return new RingView(ring.stage(partition), reached);
     }
 
-    boolean has(TransferMark other) {
-      return mark.filter(known -> known.compareTo(other) >= 0).isPresent();
+    boolean has(TransferProgress other) {
+      return reached.filter(known -> known.compareTo(other) >= 0).isPresent();
     }
   }
 
   /**
-   * Starts at the checkpoint, or at the transfer mark that was published before a restart.
+   * Starts at the checkpoint, or at the transfer progress that was published before a restart.
    *
    * @param reachable the reachable nodes
    */
   static Step<TransferRound, TransferEffect> begin(
       Plan plan, Checkpoint checkpoint, RingView view, Set<NodeId> reachable) {
-    TransferProgress progress =
-        new TransferProgress(plan, checkpoint, view, reachable, 0, 0, 0, "", false);
+    TransferRoundProgress progress =
+        new TransferRoundProgress(plan, checkpoint, view, reachable, 0, 0, 0, "", false);
     if (view.stage() == Stage.SETTLED) return Finished.now();
-    if (view.has(TransferMark.COMPLETE)) return Complete.enter(progress);
-    if (view.has(TransferMark.READY)) return Ready.enter(progress);
+    if (view.has(TransferProgress.COMPLETE)) return Complete.enter(progress);
+    if (view.has(TransferProgress.READY)) return Ready.enter(progress);
     return progress.advance();
   }
 
   /** Waits for a place in the fetch queue. */
-  record Queued(TransferProgress progress) implements TransferRound {
+  record Queued(TransferRoundProgress progress) implements TransferRound {
 
     @Override
     public Step<TransferRound, TransferEffect> onFetchGranted() {
@@ -226,18 +226,18 @@ sealed interface TransferRound {
     }
 
     @Override
-    public TransferRound with(TransferProgress other) {
+    public TransferRound with(TransferRoundProgress other) {
       return new Queued(other);
     }
   }
 
   /** Fetches the partition from one source. */
-  record Fetching(TransferProgress progress, NodeId source) implements TransferRound {
+  record Fetching(TransferRoundProgress progress, NodeId source) implements TransferRound {
 
     @Override
     public Step<TransferRound, TransferEffect> onStored(long number, Checkpoint.Stored slice) {
       if (number != progress.number()) return Step.to(this);
-      TransferProgress updated = progress.with(progress.checkpoint().after(slice));
+      TransferRoundProgress updated = progress.with(progress.checkpoint().after(slice));
       Step<TransferRound, TransferEffect> step =
           slice.isEnd()
               ? updated.advance().after(new ReleaseFetch())
@@ -254,7 +254,7 @@ sealed interface TransferRound {
 
     @Override
     public Step<TransferRound, TransferEffect> onReachable(Set<NodeId> reachable) {
-      TransferProgress now = progress.with(reachable);
+      TransferRoundProgress now = progress.with(reachable);
       if (reachable.contains(source)) return Step.to(new Fetching(now, source));
       return now.failed(source + " became unreachable")
           .after(new ReleaseFetch())
@@ -262,13 +262,13 @@ sealed interface TransferRound {
     }
 
     @Override
-    public TransferRound with(TransferProgress other) {
+    public TransferRound with(TransferRoundProgress other) {
       return new Fetching(other, source);
     }
   }
 
   /** Waits for a retry after a failure. */
-  record Pausing(TransferProgress progress) implements TransferRound {
+  record Pausing(TransferRoundProgress progress) implements TransferRound {
 
     @Override
     public Step<TransferRound, TransferEffect> onTimer() {
@@ -278,12 +278,12 @@ sealed interface TransferRound {
     @Override
     public Step<TransferRound, TransferEffect> onReachable(Set<NodeId> reachable) {
       boolean isMore = !progress.reachable().containsAll(reachable);
-      TransferProgress now = progress.with(reachable);
+      TransferRoundProgress now = progress.with(reachable);
       return isMore ? now.withoutFailures().advance() : Step.to(new Pausing(now));
     }
 
     @Override
-    public TransferRound with(TransferProgress other) {
+    public TransferRound with(TransferRoundProgress other) {
       return new Pausing(other);
     }
   }
@@ -293,10 +293,11 @@ sealed interface TransferRound {
    *
    * @param isLast whether all others have stored the fence
    */
-  record Comparing(TransferProgress progress, boolean isLast) implements TransferRound {
+  record Comparing(TransferRoundProgress progress, boolean isLast) implements TransferRound {
 
-    static Step<TransferRound, TransferEffect> begin(TransferProgress progress, boolean isLast) {
-      TransferProgress next = progress.numbered();
+    static Step<TransferRound, TransferEffect> begin(
+        TransferRoundProgress progress, boolean isLast) {
+      TransferRoundProgress next = progress.numbered();
       return Step.to(
           new Comparing(next, isLast),
           new Compare(next.number()),
@@ -313,7 +314,7 @@ sealed interface TransferRound {
 
     @Override
     public Step<TransferRound, TransferEffect> onConsistentType() {
-      TransferProgress now = progress.withConsistentType();
+      TransferRoundProgress now = progress.withConsistentType();
       return isLast ? new Enrolling(now).onTimer() : Step.to(with(now));
     }
 
@@ -327,7 +328,7 @@ sealed interface TransferRound {
     }
 
     @Override
-    public TransferRound with(TransferProgress other) {
+    public TransferRound with(TransferRoundProgress other) {
       return new Comparing(other, isLast);
     }
   }
@@ -337,13 +338,14 @@ sealed interface TransferRound {
    *
    * @param isJoint whether the joint stage has begun; the fences follow after a delay
    */
-  record Ready(TransferProgress progress, boolean isJoint) implements TransferRound {
+  record Ready(TransferRoundProgress progress, boolean isJoint) implements TransferRound {
 
-    static Step<TransferRound, TransferEffect> enter(TransferProgress progress) {
-      return waitForStage(progress).after(new Publish(TransferMark.READY));
+    static Step<TransferRound, TransferEffect> enter(TransferRoundProgress progress) {
+      return waitForStage(progress).after(new Publish(TransferProgress.READY));
     }
 
-    private static Step<TransferRound, TransferEffect> waitForStage(TransferProgress progress) {
+    private static Step<TransferRound, TransferEffect> waitForStage(
+        TransferRoundProgress progress) {
       boolean isJoint = progress.isAtLeast(Stage.JOINT);
       TransferSettings settings = progress.plan().settings();
       return Step.to(
@@ -354,20 +356,20 @@ sealed interface TransferRound {
     @Override
     public Step<TransferRound, TransferEffect> onRingView(RingView view) {
       if (view.stage() == Stage.SETTLED) return Finished.now();
-      TransferProgress now = progress.with(view);
+      TransferRoundProgress now = progress.with(view);
       return isJoint ? Step.to(new Ready(now, true)) : waitForStage(now);
     }
 
     @Override
     public Step<TransferRound, TransferEffect> onTimer() {
       if (isJoint) return Fencing.begin(progress);
-      return progress.view().has(TransferMark.READY)
+      return progress.view().has(TransferProgress.READY)
           ? waitForStage(progress)
-          : waitForStage(progress).after(new Publish(TransferMark.READY));
+          : waitForStage(progress).after(new Publish(TransferProgress.READY));
     }
 
     @Override
-    public TransferRound with(TransferProgress other) {
+    public TransferRound with(TransferRoundProgress other) {
       return new Ready(other, isJoint);
     }
   }
@@ -377,13 +379,13 @@ sealed interface TransferRound {
    *
    * @param unfenced replicas that have not confirmed the fence
    */
-  record Fencing(TransferProgress progress, Set<NodeId> unfenced) implements TransferRound {
+  record Fencing(TransferRoundProgress progress, Set<NodeId> unfenced) implements TransferRound {
 
     public Fencing {
       unfenced = Set.copyOf(unfenced);
     }
 
-    static Step<TransferRound, TransferEffect> begin(TransferProgress progress) {
+    static Step<TransferRound, TransferEffect> begin(TransferRoundProgress progress) {
       return new Fencing(progress, Set.copyOf(progress.plan().fenced())).ask();
     }
 
@@ -420,13 +422,13 @@ sealed interface TransferRound {
     }
 
     @Override
-    public TransferRound with(TransferProgress other) {
+    public TransferRound with(TransferRoundProgress other) {
       return new Fencing(other, unfenced);
     }
   }
 
   /** Waits for the enrolment of this replica. All old replicas have stored the fence. */
-  record Enrolling(TransferProgress progress) implements TransferRound {
+  record Enrolling(TransferRoundProgress progress) implements TransferRound {
 
     @Override
     public Step<TransferRound, TransferEffect> onEnrolled() {
@@ -439,7 +441,7 @@ sealed interface TransferRound {
     }
 
     @Override
-    public TransferRound with(TransferProgress other) {
+    public TransferRound with(TransferRoundProgress other) {
       return new Enrolling(other);
     }
   }
@@ -448,9 +450,9 @@ sealed interface TransferRound {
    * Waits until the further replicas have what this one has collected. The comparison before can
    * have visited a new replica earlier than the old one with a write.
    */
-  record Spreading(TransferProgress progress) implements TransferRound {
+  record Spreading(TransferRoundProgress progress) implements TransferRound {
 
-    static Step<TransferRound, TransferEffect> begin(TransferProgress progress) {
+    static Step<TransferRound, TransferEffect> begin(TransferRoundProgress progress) {
       return progress.plan().further().isEmpty()
           ? Complete.enter(progress)
           : new Spreading(progress.numbered()).onTimer();
@@ -477,28 +479,28 @@ sealed interface TransferRound {
     }
 
     @Override
-    public TransferRound with(TransferProgress other) {
+    public TransferRound with(TransferRoundProgress other) {
       return new Spreading(other);
     }
   }
 
   /** Has published COMPLETE. The partition is settled when all new replicas have done so. */
-  record Complete(TransferProgress progress) implements TransferRound {
+  record Complete(TransferRoundProgress progress) implements TransferRound {
 
-    static Step<TransferRound, TransferEffect> enter(TransferProgress progress) {
+    static Step<TransferRound, TransferEffect> enter(TransferRoundProgress progress) {
       return Step.to(
           new Complete(progress),
-          new Publish(TransferMark.COMPLETE),
+          new Publish(TransferProgress.COMPLETE),
           progress.await(progress.plan().settings().backoff()));
     }
 
     @Override
     public Step<TransferRound, TransferEffect> onTimer() {
-      return progress.view().has(TransferMark.COMPLETE) ? Step.to(this) : enter(progress);
+      return progress.view().has(TransferProgress.COMPLETE) ? Step.to(this) : enter(progress);
     }
 
     @Override
-    public TransferRound with(TransferProgress other) {
+    public TransferRound with(TransferRoundProgress other) {
       return new Complete(other);
     }
   }
@@ -527,12 +529,12 @@ sealed interface TransferRound {
     }
 
     @Override
-    public TransferProgress progress() {
+    public TransferRoundProgress progress() {
       throw new IllegalStateException("a finished transfer has no progress");
     }
 
     @Override
-    public TransferRound with(TransferProgress progress) {
+    public TransferRound with(TransferRoundProgress progress) {
       return this;
     }
   }

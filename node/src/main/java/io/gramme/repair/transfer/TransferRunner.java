@@ -6,7 +6,7 @@ import io.gramme.core.model.Blob;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.ReplicaCountRange;
 import io.gramme.core.ring.Ring;
-import io.gramme.core.ring.TransferMark;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.repair.Host;
 import io.gramme.repair.antientropy.AntiEntropy;
 import io.gramme.repair.enrolment.Enrolments;
@@ -21,7 +21,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 /** Runs one {@link TransferRound} with its fetch, its messages and its timer. Not thread-safe. */
 public final class TransferRunner {
 
-  /** The fetch queue, the checkpoint and the transfer mark of one partition. */
+  /** The fetch queue, the checkpoint and the transfer progress of one partition. */
   public interface Ports {
 
     /** Requests a place in the fetch queue. {@link TransferRunner#onFetchGranted} follows. */
@@ -33,7 +33,7 @@ public final class TransferRunner {
 
     void deleteCheckpoint();
 
-    void publish(TransferMark mark);
+    void publish(TransferProgress reached);
   }
 
   /**
@@ -94,7 +94,7 @@ public final class TransferRunner {
     apply(TransferRound.begin(plan, checkpoint, view(), reachable));
   }
 
-  /** A transfer stage or mark of the same ring version has changed. */
+  /** The transfer stage or progress of the same ring version has changed. */
   public void onRing(Ring now) {
     ring = now;
     apply(round.onRingView(view()));
@@ -206,8 +206,8 @@ public final class TransferRunner {
     }
 
     @Override
-    public void publish(TransferMark mark) {
-      ports.publish(mark);
+    public void publish(TransferProgress reached) {
+      ports.publish(reached);
     }
 
     @Override

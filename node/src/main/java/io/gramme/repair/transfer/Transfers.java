@@ -4,7 +4,7 @@ import io.gramme.cluster.liveness.Peers;
 import io.gramme.config.NodeSettings.TransferSettings;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
-import io.gramme.core.ring.TransferMark;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.documents.TransferStatus.Outgoing;
 import io.gramme.platform.admission.Admission;
 import io.gramme.repair.WorkerActor;
@@ -65,10 +65,10 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
 
   private record CallbackDue(Runnable callback) implements Command {}
 
-  /** Stores a transfer mark of this node and sends it to all members. */
+  /** Stores the transfer progress of this node and sends it to all members. */
   @FunctionalInterface
-  public interface MarkPublisher {
-    void publish(RingId of, int partition, TransferMark mark);
+  public interface ProgressPublisher {
+    void publish(RingId of, int partition, TransferProgress reached);
   }
 
   /**
@@ -81,7 +81,7 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
    * @param hasConsistentType reads the bucket properties; true before any {@link
    *     ConsistentTypeFound} is sent
    * @param maxReplicas returns the highest {@code n_val} of any bucket
-   * @param marks publishes the transfer marks of this node
+   * @param progress publishes the transfer progress of this node
    * @param view receives each new view
    */
   public record Dependencies(
@@ -94,7 +94,7 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
       TransferSettings settings,
       BooleanSupplier hasConsistentType,
       IntSupplier maxReplicas,
-      MarkPublisher marks,
+      ProgressPublisher progress,
       Consumer<TransfersView> view) {}
 
   private final Dependencies dependencies;

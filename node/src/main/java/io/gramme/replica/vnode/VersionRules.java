@@ -5,8 +5,8 @@ import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.RenewedVersion;
-import io.gramme.core.causality.RequestMarks;
-import io.gramme.core.causality.RequestMarks.Limits;
+import io.gramme.core.causality.RequestEntries;
+import io.gramme.core.causality.RequestEntries.Limits;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.causality.VersionVector;
@@ -65,17 +65,18 @@ record VersionRules(
   private Change write(Payload payload) {
     Siblings before = record.siblings();
     // With last-write-wins, the time alone keeps a late copy from winning.
-    boolean isMarked = record.policy().reconciliation() == Reconciliation.KEEP_SIBLINGS;
-    VersionVector dots = isMarked ? before.seen() : VersionVector.EMPTY;
-    RequestMarks stored = dots.marks();
-    if (stored.contains(identity()) || !isMarked && hasCopyOf(payload)) return unchanged();
+    boolean keepsRequests = record.policy().reconciliation() == Reconciliation.KEEP_SIBLINGS;
+    VersionVector dots = keepsRequests ? before.seen() : VersionVector.EMPTY;
+    RequestEntries stored = dots.requests();
+    if (stored.contains(identity()) || !keepsRequests && hasCopyOf(payload)) return unchanged();
     if (!accepts(payload)) return new Change.Refuse(Reason.WRONG_DATA_TYPE);
     if (needsLaterTime()) return laterVersion();
     if (stored.mayHaveLost(identity(), Limits.VALUE, dots, seen)) return tooLate();
-    RequestMarks.Change marks = isMarked ? marking(Limits.VALUE, false) : ownMarkOf(payload);
+    RequestEntries.Change requests =
+        keepsRequests ? recording(Limits.VALUE, false) : ownRequestOf(payload);
     var write =
         new LocalRecord.Write(
-            superseded(), payload, identity().time(), limits.vectorLimit(), marks);
+            superseded(), payload, identity().time(), limits.vectorLimit(), requests);
     var written =
         (seen.isEmpty() ? deletedOnceExpired() : record)
             .write(write, source.incarnation(), source.writerIds());
@@ -98,10 +99,10 @@ record VersionRules(
    */
   private Change supersedingLosers(LocalRecord resolved, LocalRecord.Written written, int losers) {
     Version winner = written.version();
-    VersionVector all = winner.past().join(record.siblings().seen()).withoutMarks();
+    VersionVector all = winner.past().join(record.siblings().seen()).withoutRequests();
     VersionVector past = all.pruned(limits.vectorLimit());
-    VersionVector marked = past.withMarks(winner.past().marks());
-    Version version = new Version(winner.dot(), winner.time(), marked, winner.payload());
+    VersionVector recorded = past.withRequests(winner.past().requests());
+    Version version = new Version(winner.dot(), winner.time(), recorded, winner.payload());
     int pruned = written.pruned() + all.size() - past.size();
     return new Change.Store(resolved.withSiblings(Siblings.of(version)), losers, pruned, 0);
   }
@@ -158,20 +159,20 @@ record VersionRules(
     if (operation instanceof Operation.Increment && hasCurrentValue())
       return new Change.Refuse(Reason.WRONG_DATA_TYPE);
     VersionVector dots = record.siblings().seen();
-    RequestMarks stored = dots.marks();
+    RequestEntries stored = dots.requests();
     if (stored.contains(identity())) return unchanged();
     if (mayHaveLostCopy(update, operation, dots, stored) || hasOutlasted(update.lifetime()))
       return tooLate();
     if (operation.isAssigning() && needsLaterTime()) return laterVersion();
-    // An increment has no second copy, so it needs a mark only to record its removes.
-    RequestMarks.Change marks =
+    // An increment has no second copy, so it needs a request entry only to record its removes.
+    RequestEntries.Change requests =
         update.isRepeatable() || operation.isRemoving()
-            ? marking(Limits.DATA_TYPE, operation.isRemoving())
+            ? recording(Limits.DATA_TYPE, operation.isRemoving())
             : (inherited, dot) -> inherited.retained(Limits.DATA_TYPE, agingMillis());
     Siblings current = record.currentAt(identity().time().atLeastAfter(seen.latestTime()));
-    // A remove would wait for ever for the marked dots of an expired state.
+    // A remove would wait for ever for the dots in the request entries of an expired state.
     VersionVector merged = current == record.siblings() ? dots : current.seen();
-    RequestMarks inheritable = merged == dots ? stored : merged.marks();
+    RequestEntries inheritable = merged == dots ? stored : merged.requests();
     VersionVector read = current.removedBy(seen);
     // Each removed node gets a copy of the unseen entries, so their product is limited first.
     VersionVector unseen = operation.isRemoving() ? read.beyond(merged) : VersionVector.EMPTY;
@@ -185,7 +186,7 @@ record VersionRules(
                 operation.toEdit(read),
                 read,
                 identity().time(),
-                dot -> marks.apply(inheritable, dot),
+                dot -> requests.apply(inheritable, dot),
                 operation instanceof Operation.Delete ? KEEPS_END : update.lifetime().expiry()),
             source.incarnation(),
             source.writerIds());
@@ -193,11 +194,11 @@ record VersionRules(
   }
 
   /**
-   * Whether the mark of another copy may be gone, and a second effect would do harm. No node
-   * repeats an increment, but a browser can resend one that has a final time.
+   * Whether the request entry of another copy may be gone, and a second effect would do harm. No
+   * node repeats an increment, but a browser can resend one that has a final time.
    */
   private boolean mayHaveLostCopy(
-      DataTypeUpdate update, Operation operation, VersionVector dots, RequestMarks stored) {
+      DataTypeUpdate update, Operation operation, VersionVector dots, RequestEntries stored) {
     if (update.isRepeatable())
       return stored.hasRemoveAfter(identity())
           && stored.mayHaveLost(identity(), Limits.DATA_TYPE, dots, seen);
@@ -208,7 +209,7 @@ record VersionRules(
 
   /**
    * Whether the state that another copy has created may have expired and been dropped, with its
-   * mark. The clock must agree, because a stored time can be far ahead.
+   * request entry. The clock must agree, because a stored time can be far ahead.
    */
   private boolean hasOutlasted(Lifetime lifetime) {
     return lifetime
@@ -236,13 +237,16 @@ record VersionRules(
   private Change tooManyPendingRemoves(VersionVector stored) {
     long sinceMillis = source.wallMillis() - UNDER_WAY_MILLIS;
     boolean areUnderWay =
-        seen.withoutMarks().beyond(stored).entries().stream()
+        seen.withoutRequests().beyond(stored).entries().stream()
             .allMatch(missing -> missing.time().millis() >= sinceMillis);
     return new Change.Refuse(
         areUnderWay ? Reason.TOO_MANY_PENDING_REMOVES : Reason.CONTEXT_OUTDATED);
   }
 
-  /** The time by which marks age. That of a fast clock would drop those of running requests. */
+  /**
+   * The time by which request entries age. That of a fast clock would drop those of running
+   * requests.
+   */
   private long agingMillis() {
     return source.clock().time().isDisputed()
         ? 0
@@ -250,16 +254,16 @@ record VersionRules(
             identity().time().millis(), source.wallMillis() + source.clock().maxLeadMillis());
   }
 
-  private RequestMarks.Change marking(Limits marks, boolean isRemove) {
+  private RequestEntries.Change recording(Limits kept, boolean isRemove) {
     return (inherited, dot) ->
-        inherited.retained(marks, agingMillis()).with(identity(), dot, isRemove);
+        inherited.retained(kept, agingMillis()).with(identity(), dot, isRemove);
   }
 
-  /** With last-write-wins, a mark only serves to recognize a copy that has expired. */
-  private RequestMarks.Change ownMarkOf(Payload payload) {
+  /** With last-write-wins, a request entry only serves to recognize a copy that has expired. */
+  private RequestEntries.Change ownRequestOf(Payload payload) {
     return payload instanceof Value value && value.expiry() instanceof Expiry.At
-        ? (inherited, dot) -> RequestMarks.NONE.with(identity(), dot, false)
-        : RequestMarks.Change.DROP_ALL;
+        ? (inherited, dot) -> RequestEntries.NONE.with(identity(), dot, false)
+        : RequestEntries.Change.DROP_ALL;
   }
 
   /**
@@ -277,11 +281,11 @@ record VersionRules(
     return false;
   }
 
-  /** An expired copy has no value to compare, but the mark of its request. */
+  /** An expired copy has no value to compare, but the entry of its request. */
   private boolean isCopy(Version version, Payload payload) {
     return version.payload().equals(payload)
         || RenewedVersion.prolongs(version, payload)
-        || version.isTombstone() && version.past().marks().contains(identity());
+        || version.isTombstone() && version.past().requests().contains(identity());
   }
 
   /** A version that the client has read needs no correction: the new one is later in any case. */

@@ -93,7 +93,7 @@ public final class ExplanationText {
     boolean isOverTombstones =
         plan.seen().isEmpty()
             && siblings.size() == 1
-            && !siblings.versions().get(0).past().withoutMarks().isEmpty();
+            && !siblings.versions().get(0).past().withoutRequests().isEmpty();
     return versions(siblings) + (isOverTombstones ? ", which supersedes a tombstone" : "");
   }
 

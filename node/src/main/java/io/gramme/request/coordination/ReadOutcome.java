@@ -67,7 +67,7 @@ public sealed interface ReadOutcome {
     public Context contextFor(WriteIdentity identity) {
       if (identity.isNone()) return context;
       if (siblings.dataType().isPresent())
-        return siblings.seen().marks().contains(identity) ? Context.NONE : context;
+        return siblings.seen().requests().contains(identity) ? Context.NONE : context;
       Siblings earlier = siblings.before(identity.time());
       return earlier.size() == siblings.size()
           ? context

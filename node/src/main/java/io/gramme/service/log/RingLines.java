@@ -3,8 +3,8 @@ package io.gramme.service.log;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMarks;
 import io.gramme.core.ring.plan.Change;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,7 +111,7 @@ final class RingLines {
 
   /** Counts all moves of the version, also those that have ended. */
   private static String moves(Ring ring) {
-    Ring unmoved = ring.with(TransferMarks.none(ring.id()));
+    Ring unmoved = ring.with(RingProgress.none(ring.id()));
     int replicas = ring.version().replicas();
     int moves = 0;
     for (int p = 0; p < ring.partitions(); p++)

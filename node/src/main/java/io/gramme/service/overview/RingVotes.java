@@ -2,7 +2,7 @@ package io.gramme.service.overview;
 
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
-import io.gramme.core.ring.TransferMark;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.documents.overview.MemberReport;
 import io.gramme.service.overview.findings.FailingRequests;
 import io.gramme.service.overview.findings.MemberState;
@@ -87,7 +87,7 @@ final class RingVotes {
           awaited.add(peer.value());
       NodeId node = new NodeId(member.id());
       if (member.report().transfers().isPaused()
-          && some.stream().anyMatch(it -> isNew(it, node, TransferMark.COMPLETE)))
+          && some.stream().anyMatch(it -> isNew(it, node, TransferProgress.COMPLETE)))
         paused.add(member.id());
     }
     return new VoteFacts(enrolling, partitions.size(), List.copyOf(awaited), paused, afterRemoval);
@@ -98,15 +98,17 @@ final class RingVotes {
     Set<NodeId> needed = new HashSet<>();
     for (int partition : partitions)
       for (NodeId node : ring.replicaNodes(partition, maxReplicas))
-        if (!isNew(partition, node, TransferMark.READY)) needed.add(node);
+        if (!isNew(partition, node, TransferProgress.READY)) needed.add(node);
     needed.retainAll(ring.participants());
     return needed;
   }
 
-  /** Whether a node becomes a replica of a partition, and has not reached a mark. */
-  private boolean isNew(int partition, NodeId node, TransferMark mark) {
+  /**
+   * Whether a node becomes a replica of a partition, and has not reached a step of its transfer.
+   */
+  private boolean isNew(int partition, NodeId node, TransferProgress reached) {
     return ring.gaining(partition).contains(node)
         && !ring.groups(partition, ring.version().replicas()).get(0).contains(node)
-        && !ring.marks().has(partition, node, mark);
+        && !ring.progress().has(partition, node, reached);
   }
 }

@@ -16,14 +16,18 @@ import org.slf4j.LoggerFactory;
  * @param hints of this node
  */
 public record ProtectionUpkeep(
-    NodeView view, Access access, NodeLevels nodes, FounderMark mark, Supplier<HintStatus> hints) {
+    NodeView view,
+    Access access,
+    NodeLevels nodes,
+    FounderFlag founder,
+    Supplier<HintStatus> hints) {
 
   private static final Logger LOG = LoggerFactory.getLogger(ProtectionUpkeep.class);
 
   /** This node is one of the first members of a new ring. */
   public void onRingCreated() {
     try {
-      if (view.exposure().isClosed()) mark.set();
+      if (view.exposure().isClosed()) founder.set();
     } catch (IOException e) {
       LOG.error("Cannot record that this node has created a closed ring: {}", e.toString());
     }
@@ -34,15 +38,15 @@ public record ProtectionUpkeep(
     nodes.raise();
     view.tls().flatMap(tls -> tls.certificates().signer()).ifPresent(it -> it.keep(!hasLeft()));
     if (!view.isAccessKnown()) return;
-    boolean isFounder = mark.isSet();
+    boolean isFounder = founder.isSet();
     view.publishClosedInOpenRing(
         view.exposure().isClosed() && !isFounder && !view.ringLevels().isEnforced());
     if (!isFounder) return;
     try {
-      if (view.ringLevels().isEnforced()) mark.clear();
+      if (view.ringLevels().isEnforced()) founder.clear();
       else access.setLevels(SecurityLevels.STRICT);
     } catch (IOException e) {
-      LOG.error("Cannot delete {}: {}", mark.path(), e.toString());
+      LOG.error("Cannot delete {}: {}", founder.path(), e.toString());
     }
   }
 

@@ -7,7 +7,7 @@ import io.gramme.cluster.tls.RingKeyFile;
 import io.gramme.cluster.tls.RingLevelFile;
 import io.gramme.config.Exposure;
 import io.gramme.storage.journal.JournalCopy;
-import io.gramme.storage.journal.PartialMark;
+import io.gramme.storage.journal.PartialJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ public record StoredProtection(Path root) {
   /** Whether the journal has the users and properties of a ring. A damaged one may lack them. */
   private boolean hasRing() {
     return Files.exists(root.resolve(JournalCopy.JOURNAL))
-        && !new PartialMark(root).requiresConfirmation(false);
+        && !new PartialJournal(root).requiresConfirmation(false);
   }
 
   /**
@@ -48,7 +48,7 @@ public record StoredProtection(Path root) {
    * node can then join an open ring.
    */
   public void forgetInitialState() throws IOException {
-    if (!levels().equals(AccessCatalog.INITIAL) || FounderMark.in(root).isSet()) return;
+    if (!levels().equals(AccessCatalog.INITIAL) || FounderFlag.in(root).isSet()) return;
     if (!hasRing()) {
       RingKeyFile.in(root).delete();
       RingLevelFile between = new RingLevelFile(root);

@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
  *
  * <p>It copies and compares all databases first, and then replaces them one after another. Each
  * folder names its engine, so a node also starts between two replacements. The entries stay the
- * same, and with them the identity: incarnation, clean mark and start count.
+ * same, and with them the identity: incarnation, clean flag and start count.
  *
  * @param root the data directory
  * @param settings the settings of its node

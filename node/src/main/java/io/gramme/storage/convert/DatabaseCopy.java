@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  * The copy of one LevelDB database into a new one of RocksDB.
  *
  * <p>LevelDB rewrites files when it opens them, and a kill at that moment would contradict the
- * clean mark. So it opens links to the tables and copies of the rest, and the old folder stays
+ * clean flag. So it opens links to the tables and copies of the rest, and the old folder stays
  * unchanged.
  *
  * @param from the engine of the old database

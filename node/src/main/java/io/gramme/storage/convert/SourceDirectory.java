@@ -1,6 +1,6 @@
 package io.gramme.storage.convert;
 
-import io.gramme.storage.DirectoryMarks;
+import io.gramme.storage.DirectoryFiles;
 import io.gramme.storage.Identity;
 import io.gramme.storage.Loss;
 import io.gramme.storage.engine.CrashedLogs;
@@ -115,7 +115,7 @@ record SourceDirectory(Path root) {
    */
   DirectoryRefusedException onDamage(Part part, StoreDamagedException damage) throws IOException {
     Identity identity = Identity.readFrom(identityFile(part));
-    DirectoryMarks.ofStopped(
+    DirectoryFiles.ofStopped(
             part.folderIn(root).getParent(), identity, new SecureRandom()::nextLong)
         .apply(Loss.DAMAGE_IN_CONVERSION, damage.getMessage());
     return needsStart(part.folderIn(root) + " is damaged: " + damage.getMessage());

@@ -99,7 +99,7 @@ final class TableInspection {
   private Footer footer() throws IOException {
     ByteBuffer footer = read(file.size() - FOOTER_BYTES, FOOTER_BYTES);
     if (footer.order(ByteOrder.LITTLE_ENDIAN).getLong(FOOTER_BYTES - 8) != MAGIC)
-      throw new MalformedBytesException("a table without its mark");
+      throw new MalformedBytesException("a table without its magic number");
     ByteReader handles = ByteReader.of(footer);
     return new Footer(handle(handles), handle(handles));
   }

@@ -35,7 +35,7 @@ public final class DeadRanges {
   /** The growth after which a count is stored again. A restart loses less than this. */
   private static final long STORE_EVERY_BYTES = 16 << 10;
 
-  /** The size of a small entry without its key, and of the engine's mark for its deletion. */
+  /** The size of a small entry without its key, and of the engine's entry for its deletion. */
   private static final int ENTRY_BYTES = 32;
 
   private static final byte[] FIRST = {-1, (byte) EntryKind.DEAD.letter()};

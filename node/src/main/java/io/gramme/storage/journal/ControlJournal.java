@@ -54,7 +54,7 @@ public record ControlJournal(Path root, DataDirectory directory) {
    * Checks the files, and replaces a damaged journal. Call it before the journal is opened.
    *
    * @return whether the journal has every event that this node received from the ring; false for a
-   *     new directory. Then the {@link PartialMark} is set
+   *     new directory. Then the {@link PartialJournal} is set
    * @throws StorageFailedException if the files cannot be read or replaced, or the disk has no room
    *     to open them
    * @throws DirectoryRefusedException if the native LevelDB does not load on this machine
@@ -64,7 +64,7 @@ public record ControlJournal(Path root, DataDirectory directory) {
     try {
       Path snapshots = root.resolve(JournalCopy.SNAPSHOTS);
       List<String> damages = new ArrayList<>();
-      if (isNew()) mark().set();
+      if (isNew()) partial().set();
       journalDamage().ifPresent(damages::add);
       damages.addAll(
           new SnapshotFolder(snapshots)
@@ -219,11 +219,11 @@ public record ControlJournal(Path root, DataDirectory directory) {
 
   private void onDamage() throws IOException {
     directory.onJournalDamaged();
-    mark().set();
+    partial().set();
   }
 
-  private PartialMark mark() {
-    return new PartialMark(root);
+  private PartialJournal partial() {
+    return new PartialJournal(root);
   }
 
   private Path journal() {

@@ -59,12 +59,12 @@ final class IndexBuildSlice {
   /**
    * Runs the slice. After an exception it can run again from the same position.
    *
-   * @param mark the change that ends the build
+   * @param note the change that ends the build
    * @return the position of the next slice; empty at the end of the build
    * @throws io.gramme.storage.engine.StoreDamagedException if a record is damaged
    * @throws StorageFailedException if the writer rejects entries
    */
-  Optional<Position> run(Position position, EntryChange mark) {
+  Optional<Position> run(Position position, EntryChange note) {
     if (position.kind() == EntryKind.RECORD) scan(position, this::checkRecord);
     else {
       scan(position, (key, value) -> correct(new EntryChange.Delete(key)));
@@ -73,8 +73,8 @@ final class IndexBuildSlice {
         scan(Position.firstOf(EntryKind.RECORD, entries.partition()), this::checkRecord);
     }
     flush();
-    // The mark follows all entries in the log.
-    if (next.isEmpty()) writes.submitShrinking(List.of(mark));
+    // The completion note follows all entries in the log.
+    if (next.isEmpty()) writes.submitShrinking(List.of(note));
     return next;
   }
 

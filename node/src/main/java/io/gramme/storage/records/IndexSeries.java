@@ -13,11 +13,11 @@ import org.slf4j.LoggerFactory;
  * file has the first and the last of them. Versions up to 0.2 do not update the file, so their
  * start ends the series.
  *
- * <p>The mark of a partition names the start in which its entries became complete. It counts only
- * within the series.
+ * <p>The completion note of a partition names the start in which its entries became complete. It
+ * counts only within the series.
  *
- * @param first the lowest mark that counts; 0 if the series began with an empty database, whose
- *     partitions need no mark
+ * @param first the lowest note that counts; 0 if the series began with an empty database, whose
+ *     partitions need no note
  * @param start the count of this start
  */
 public record IndexSeries(int first, int start) {
@@ -38,7 +38,7 @@ public record IndexSeries(int first, int start) {
     return new IndexSeries(0, start);
   }
 
-  /** A series in which no earlier mark counts. */
+  /** A series in which no earlier note counts. */
   public static IndexSeries beginningAt(int start) {
     return new IndexSeries(start, start);
   }
@@ -66,12 +66,12 @@ public record IndexSeries(int first, int start) {
   }
 
   /**
-   * Whether a mark counts.
+   * Whether a note counts.
    *
-   * @param mark 0 for a partition without one
+   * @param note 0 for a partition without one
    */
-  boolean contains(long mark) {
-    return mark >= first && mark <= start;
+  boolean contains(long note) {
+    return note >= first && note <= start;
   }
 
   private static OptionalInt firstOf(DurableFile file, int last) {

@@ -28,7 +28,7 @@ record IndexWrites(GroupCommit writer) {
     require(writer.submit(changes, Durability.OS, UNWATCHED));
   }
 
-  /** For deletes and marks, which pass on a low disk. */
+  /** For deletes and completion notes, which pass on a low disk. */
   void submitShrinking(List<EntryChange> changes) {
     require(writer.submitShrinking(changes, 0, Durability.OS, UNWATCHED));
   }

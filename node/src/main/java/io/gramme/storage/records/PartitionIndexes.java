@@ -16,16 +16,16 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The secondary indexes of one partition: their entries, their mark and their build.
+ * The secondary indexes of one partition: their entries, their completion note and their build.
  *
- * <p>The entries are complete if the mark is in the {@link IndexSeries}, and no write has failed
+ * <p>The entries are complete if the note is in the {@link IndexSeries}, and no write has failed
  * and no entry was damaged since. Writes that waited behind a failed one have changed the entries
  * of a record that does not exist. Any thread can call {@link #state}; the store's lock guards the
  * rest.
  */
 final class PartitionIndexes {
 
-  /** The mark of a partition that needs a build. No series contains it. */
+  /** The note of a partition that needs a build. No series contains it. */
   private static final long REVOKED = -1;
 
   /**
@@ -59,10 +59,10 @@ final class PartitionIndexes {
     return last.faults() == terms.faults() ? last.state() : IndexState.INCOMPLETE;
   }
 
-  /** Whether the entries match the records. The first call reads the mark. */
+  /** Whether the entries match the records. The first call reads the note. */
   boolean areComplete() {
     if (state() == IndexState.UNKNOWN)
-      known = new Known(hasValidMark() ? IndexState.COMPLETE : IndexState.INCOMPLETE, 0);
+      known = new Known(hasValidNote() ? IndexState.COMPLETE : IndexState.INCOMPLETE, 0);
     return state() == IndexState.COMPLETE;
   }
 
@@ -75,9 +75,9 @@ final class PartitionIndexes {
     return new TermCheck(entries, terms, corrections);
   }
 
-  private boolean hasValidMark() {
+  private boolean hasValidNote() {
     try {
-      return series.contains(entries.longAt(markKey()));
+      return series.contains(entries.longAt(noteKey()));
     } catch (StoreDamagedException damaged) {
       return false;
     }
@@ -92,7 +92,7 @@ final class PartitionIndexes {
   EntryChange revoke() {
     restartBuild();
     requiredPass = terms.buildPurge().nextPass();
-    return mark(REVOKED);
+    return note(REVOKED);
   }
 
   private void restartBuild() {
@@ -131,7 +131,7 @@ final class PartitionIndexes {
     faultsAtLastSlice = known.faults();
     if (awaitsPurge()) return false;
     Optional<Position> next =
-        new IndexBuildSlice(entries, terms, limit).run(position, mark(series.start()));
+        new IndexBuildSlice(entries, terms, limit).run(position, note(series.start()));
     if (next.isPresent()) {
       position = next.get();
       return false;
@@ -160,11 +160,11 @@ final class PartitionIndexes {
     return new Purged(deletes.size(), siblings.get().memoryBytes());
   }
 
-  private EntryChange mark(long start) {
-    return ChecksummedValue.ofLong(start).under(markKey());
+  private EntryChange note(long start) {
+    return ChecksummedValue.ofLong(start).under(noteKey());
   }
 
-  private byte[] markKey() {
+  private byte[] noteKey() {
     return EntryKind.BUILT.firstOf(entries.partition());
   }
 }

@@ -80,7 +80,7 @@ class ChangeFeedsProperties {
       assertThat(properties.hasFeed()).isEqualTo(own.orElse(ofType));
       assertThat(catalog.hasFeed(Bucket.of("others"))).isEqualTo(ofType);
       assertThat(catalog.hasHadFeeds()).isEqualTo(wasOn);
-      assertThat(properties.asMap()).doesNotContainKey(ChangeFeeds.MARK);
+      assertThat(properties.asMap()).doesNotContainKey(ChangeFeeds.TAG);
       assertThat(IneffectiveProperty.in(catalog)).isEmpty();
     }
   }
@@ -102,10 +102,10 @@ class ChangeFeedsProperties {
   }
 
   @Example
-  void resetThatLeavesMarkMayStillRaiseReplicas() {
+  void resetThatLeavesTagMayStillRaiseReplicas() {
     BucketCatalog catalog = Request.RESET.after(Request.BUCKET_ON.after(BucketCatalog.EMPTY));
 
-    assertThat(catalog.entries().get(BUCKET).values()).containsOnlyKeys(ChangeFeeds.MARK);
+    assertThat(catalog.entries().get(BUCKET).values()).containsOnlyKeys(ChangeFeeds.TAG);
     assertThat(catalog.mayHaveNewReplicas(ORDERS, RaisedReplicas.FILL_MILLIS)).isTrue();
   }
 

@@ -37,7 +37,7 @@ class ConsistentRulesTest {
     assertThat(type.isConsistent()).isFalse();
     assertThat(catalog.hasConsistentTypes()).isFalse();
     assertThat(PropertyRules.problemsIn(type.asMap(), type)).isEmpty();
-    assertThat(PropertyRules.problemsIn(BucketProperties.CONSISTENT_MARKS, type)).isNotEmpty();
+    assertThat(PropertyRules.problemsIn(BucketProperties.CONSISTENT_FLAGS, type)).isNotEmpty();
     assertThat(IneffectiveProperty.among(WITHOUT_EFFECT, type)).hasSize(2);
     assertThat(creationOf(type)).doesNotContainKeys("gramme_consistent", "gramme_consensus");
   }
@@ -75,7 +75,7 @@ class ConsistentRulesTest {
   void restoresTypeWithTheReplicasOfItsNewRing() {
     BucketProperties five = BucketProperties.newConsistentType(5);
 
-    assertThat(creationOf(five)).isEqualTo(BucketProperties.CONSISTENT_MARKS);
+    assertThat(creationOf(five)).isEqualTo(BucketProperties.CONSISTENT_FLAGS);
     assertThat(comparison(five, CONSISTENT).conflicts(() -> true)).isEmpty();
   }
 

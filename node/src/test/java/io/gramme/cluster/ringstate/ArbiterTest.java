@@ -52,7 +52,7 @@ class ArbiterTest {
 
   private ProposeVersion proposal(NodeDescriptor from) {
     Ring ring = state.ring().orElseThrow();
-    RingVersion next = ring.version().next(from.id(), 1, List.of(from.member()), ring.marks());
+    RingVersion next = ring.version().next(from.id(), 1, List.of(from.member()), ring.progress());
     return new ProposeVersion(
         from,
         EncodedRingDelta.of(RingDelta.about(state.root()).with(next)),

@@ -12,8 +12,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.ConfigFactory;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.Member;
-import io.gramme.core.ring.TransferMark;
-import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.RingProgress;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.core.ring.plan.Change;
 import io.gramme.platform.wire.ShippedConfig;
 import java.io.IOException;
@@ -52,7 +52,7 @@ class EncodedRingDeltaTest {
         RingDelta.about(state.root())
             .with(
                 first(ANN, BOB, CAT)
-                    .next(BOB, 77, List.of(big, Member.of(BOB)), TransferMarks.none(state.root())));
+                    .next(BOB, 77, List.of(big, Member.of(BOB)), RingProgress.none(state.root())));
     state = state.merge(version);
     StagedChanges staged =
         state
@@ -63,7 +63,7 @@ class EncodedRingDeltaTest {
             .with(new Change.Zone(BOB, "west"), 8, BOB);
     return state.merge(
         RingDelta.about(state.root())
-            .with(state.ring().orElseThrow().marks().with(3, ANN, TransferMark.READY))
+            .with(state.ring().orElseThrow().progress().with(3, ANN, TransferProgress.READY))
             .with(staged)
             .with(AddressBook.EMPTY.with(ANN, address(ANN, 1L << 33))));
   }

@@ -88,7 +88,7 @@ class GossipSimulationProperties {
       }
     }
 
-    /** A node commits, sets a mark, moves or stages a change, and broadcasts it. */
+    /** A node commits, publishes progress, moves or stages a change, and broadcasts it. */
     private void decide(int node) {
       RingDelta delta = RingStateProperties.randomChange(states[node], random);
       states[node] = states[node].merge(delta);

@@ -12,9 +12,9 @@ import io.gramme.cluster.ringstate.RingRules.Decision;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.Stage;
-import io.gramme.core.ring.TransferMark;
-import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.core.ring.plan.Change;
 import io.gramme.core.ring.plan.MembershipPlan;
 import io.gramme.core.ring.plan.PlanInputs;
@@ -156,7 +156,7 @@ class LostMemberProperties {
         reports.put(
             node,
             new PlanInputs.Report(
-                now().id(), now().version().epoch(), now().marks(), new TreeMap<>(), 1 << 30));
+                now().id(), now().version().epoch(), now().progress(), new TreeMap<>(), 1 << 30));
       reports.keySet().removeAll(lost);
       return MembershipPlan.of(now(), state.staged().inOrder(), new PlanInputs(reports, 0));
     }
@@ -170,7 +170,7 @@ class LostMemberProperties {
     void advanceSomeTransfers(Random random) {
       for (int p = 0; p < PARTITIONS; p++) {
         int steps = random.nextInt(3);
-        if (steps > 0) mark(p, TransferMark.values()[steps - 1]);
+        if (steps > 0) publish(p, TransferProgress.values()[steps - 1]);
       }
     }
 
@@ -181,14 +181,15 @@ class LostMemberProperties {
         int p = (first + i) % PARTITIONS;
         if (now().stage(p) != Stage.SETTLED
             && !layouts.add(now().version().previousLayouts().at().get(p)))
-          mark(p, TransferMark.COMPLETE);
+          publish(p, TransferProgress.COMPLETE);
       }
     }
 
-    private void mark(int partition, TransferMark mark) {
-      TransferMarks marks = now().marks();
-      for (NodeId node : now().gaining(partition)) marks = marks.with(partition, node, mark);
-      state = state.merge(RingDelta.about(state.root()).with(marks));
+    private void publish(int partition, TransferProgress reached) {
+      RingProgress progress = now().progress();
+      for (NodeId node : now().gaining(partition))
+        progress = progress.with(partition, node, reached);
+      state = state.merge(RingDelta.about(state.root()).with(progress));
     }
 
     void apply(Decision decision) {

@@ -26,7 +26,7 @@ import io.gramme.cluster.ringstate.RingProtocol.IntroductionReply;
 import io.gramme.cluster.ringstate.RingProtocol.MeetMember;
 import io.gramme.cluster.ringstate.RingProtocol.Outcome;
 import io.gramme.cluster.ringstate.RingProtocol.Planned;
-import io.gramme.cluster.ringstate.RingProtocol.PublishMark;
+import io.gramme.cluster.ringstate.RingProtocol.PublishProgress;
 import io.gramme.cluster.ringstate.RingProtocol.Refused;
 import io.gramme.cluster.ringstate.RingProtocol.RingAdopted;
 import io.gramme.cluster.ringstate.RingProtocol.SnapshotRead;
@@ -39,7 +39,7 @@ import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.RingIdentity;
-import io.gramme.core.ring.TransferMark;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.core.ring.plan.Change;
 import io.gramme.core.ring.plan.MembershipPlan;
 import io.gramme.platform.wire.ShippedConfig;
@@ -175,18 +175,20 @@ class RingKeeperTest {
   }
 
   @Test
-  void storesMarksOfCurrentRingOnly() {
+  void storesProgressOfCurrentRingOnly() {
     createRing(ANN);
     stageJoin(BOB);
     keeper.tell(new Commit(plan().id(), true, LATER, client.getRef()));
     RingId ring = client.expectMessageClass(RingAdopted.class).ring();
-    keeper.tell(new PublishMark(first(ANN).id(), 1, TransferMark.READY));
-    keeper.tell(new PublishMark(ring, 2, TransferMark.READY));
+    keeper.tell(new PublishProgress(first(ANN).id(), 1, TransferProgress.READY));
+    keeper.tell(new PublishProgress(ring, 2, TransferProgress.READY));
     Awaitility.await()
-        .until(() -> lastState().ring().orElseThrow().marks().has(2, ANN, TransferMark.READY));
-    assertThat(lastState().ring().orElseThrow().marks().marks()).hasSize(1);
+        .until(
+            () -> lastState().ring().orElseThrow().progress().has(2, ANN, TransferProgress.READY));
+    assertThat(lastState().ring().orElseThrow().progress().byPartition()).hasSize(1);
     restart(ANN);
-    assertThat(lastState().ring().orElseThrow().marks().has(2, ANN, TransferMark.READY)).isTrue();
+    assertThat(lastState().ring().orElseThrow().progress().has(2, ANN, TransferProgress.READY))
+        .isTrue();
   }
 
   @Test

@@ -17,8 +17,8 @@ import io.gramme.cluster.ringstate.RingRules.Accept;
 import io.gramme.cluster.ringstate.RingRules.Decision;
 import io.gramme.cluster.ringstate.RingRules.Refuse;
 import io.gramme.core.model.Member;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMarks;
 import io.gramme.core.ring.plan.Change;
 import io.gramme.core.ring.plan.MembershipPlan;
 import io.gramme.core.ring.plan.PlanInputs;
@@ -122,8 +122,7 @@ class RingRulesTest {
             .ring()
             .orElseThrow()
             .version()
-            .next(
-                BOB, 1, List.of(Member.of(BOB), Member.of(CAT)), TransferMarks.none(STATE.root()));
+            .next(BOB, 1, List.of(Member.of(BOB), Member.of(CAT)), RingProgress.none(STATE.root()));
     RingState leaving = STATE.merge(RingDelta.about(STATE.root()).with(without));
     assertThat(RULES.membershipStatus(leaving, ACCEPTED, "").kind())
         .as("until all partitions have settled")

@@ -14,9 +14,9 @@ import io.gramme.CoreRule;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMark;
-import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.core.ring.plan.Change;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,7 +49,7 @@ class RingStateProperties {
     assertThat(other).isEqualTo(one);
   }
 
-  /** Merges twice, because the first merge ignores marks that arrive before their version. */
+  /** Merges twice, because the first merge ignores progress that arrives before its version. */
   private static RingDigest merged(List<RingDelta> delta, Random random) {
     RingState state = FOUNDED;
     for (int pass = 0; pass < 3; pass++) {
@@ -92,17 +92,19 @@ class RingStateProperties {
   }
 
   @Property(tries = 100)
-  void ignoresMarksAndStagedChangesOfOtherVersions(@ForAll long seed) {
+  void ignoresProgressAndStagedChangesOfOtherVersions(@ForAll long seed) {
     Random random = new Random(seed);
     RingDelta lost = committed(FOUNDED, ANN, random);
     RingState before = FOUNDED.merge(lost);
-    RingDelta marks =
+    RingDelta progress =
         RingDelta.about(FOUNDED.root())
-            .with(TransferMarks.none(before.digest().version()).with(0, BOB, TransferMark.COMPLETE))
+            .with(
+                RingProgress.none(before.digest().version())
+                    .with(0, BOB, TransferProgress.COMPLETE))
             .with(before.staged().with(new Change.Leave(BOB), 7, ANN));
     RingState later = before.merge(committed(before, CAT, random));
-    assertThat(later.merge(marks)).isEqualTo(later);
-    assertThat(later.ring().orElseThrow().marks().isEmpty()).isTrue();
+    assertThat(later.merge(progress)).isEqualTo(later);
+    assertThat(later.ring().orElseThrow().progress().isEmpty()).isTrue();
     assertThat(later.staged().changes()).isEmpty();
   }
 
@@ -128,7 +130,7 @@ class RingStateProperties {
     assertThat(RingState.BLANK.merge(chartered).ring()).isEqualTo(state.ring());
   }
 
-  /** A random commit, mark, address, features of a node, staged change or clear. */
+  /** A random commit, transfer progress, address, features of a node, staged change or clear. */
   static RingDelta randomChange(RingState state, Random random) {
     NodeId author = ALL.get(random.nextInt(3));
     RingDelta delta = RingDelta.about(state.root());
@@ -137,9 +139,9 @@ class RingStateProperties {
       case 0:
         return committed(state, author, random);
       case 1, 2:
-        TransferMark mark = TransferMark.values()[random.nextInt(2)];
+        TransferProgress reached = TransferProgress.values()[random.nextInt(2)];
         return delta.with(
-            TransferMarks.none(ring.id()).with(random.nextInt(ring.partitions()), author, mark));
+            RingProgress.none(ring.id()).with(random.nextInt(ring.partitions()), author, reached));
       case 3:
         return delta.with(AddressBook.EMPTY.with(author, address(author, random.nextInt(9))));
       case 4:
@@ -168,7 +170,7 @@ class RingStateProperties {
     }
     if (random.nextBoolean()) members.add(Member.of(ALL.get(3 + random.nextInt(2))));
     Ring ring = state.ring().orElseThrow();
-    RingVersion next = ring.version().next(author, random.nextInt(99), members, ring.marks());
+    RingVersion next = ring.version().next(author, random.nextInt(99), members, ring.progress());
     return RingDelta.about(state.root()).with(next);
   }
 }

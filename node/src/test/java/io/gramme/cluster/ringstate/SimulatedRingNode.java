@@ -7,8 +7,8 @@ import io.gramme.cluster.ringstate.RingProtocol.IntroductionReply;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
-import io.gramme.core.ring.TransferMark;
-import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.RingProgress;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.core.ring.plan.Change;
 import io.gramme.core.ring.plan.MembershipPlan;
 import io.gramme.core.ring.plan.PlanInputs;
@@ -59,7 +59,7 @@ public final class SimulatedRingNode implements GossipSender.Transport {
     /** The latest results, by their arguments. */
     private final Map<Merge, RingState> results = new Latest<>();
 
-    /** Nodes that received the same marks in another order share their state too. */
+    /** Nodes that received the same progress in another order share their state too. */
     private final Map<RingDigest, RingState> states = new Latest<>();
 
     private static final class Latest<K> extends LinkedHashMap<K, RingState> {
@@ -162,8 +162,8 @@ public final class SimulatedRingNode implements GossipSender.Transport {
     sender.broadcast(state, delta);
   }
 
-  public void publish(RingId of, int partition, TransferMark mark) {
-    change(rules.mark(state, of, partition, mark).delta());
+  public void publish(RingId of, int partition, TransferProgress reached) {
+    change(rules.publish(state, of, partition, reached).delta());
   }
 
   /** Creates the state of a ring of these nodes. */
@@ -189,7 +189,7 @@ public final class SimulatedRingNode implements GossipSender.Transport {
           new PlanInputs.Report(
               ring.isMember(node) ? ring.id() : RingId.NONE,
               ring.isMember(node) ? ring.version().epoch() : 0,
-              ring.isMember(node) ? ring.marks() : TransferMarks.none(ring.id()),
+              ring.isMember(node) ? ring.progress() : RingProgress.none(ring.id()),
               new TreeMap<>(),
               Long.MAX_VALUE));
     MembershipPlan plan =

@@ -17,7 +17,7 @@ import io.gramme.cluster.ringstate.RingProtocol.CreateRing;
 import io.gramme.cluster.ringstate.RingProtocol.GetPlan;
 import io.gramme.cluster.ringstate.RingProtocol.Outcome;
 import io.gramme.cluster.ringstate.RingProtocol.Planned;
-import io.gramme.cluster.ringstate.RingProtocol.PublishMark;
+import io.gramme.cluster.ringstate.RingProtocol.PublishProgress;
 import io.gramme.cluster.ringstate.RingProtocol.RingAdopted;
 import io.gramme.cluster.ringstate.RingProtocol.StageNewcomer;
 import io.gramme.core.model.Member;
@@ -25,7 +25,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMark;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.core.ring.plan.Change;
 import io.gramme.core.ring.plan.MembershipPlan;
 import java.time.Duration;
@@ -94,7 +94,7 @@ class TwoKeepersTest {
     RingState alone = Nodes.founded(ANN);
     Ring first = alone.ring().orElseThrow();
     RingVersion joined =
-        first.version().next(ANN, 1, List.of(Member.of(ANN), Member.of(BOB)), first.marks());
+        first.version().next(ANN, 1, List.of(Member.of(ANN), Member.of(BOB)), first.progress());
     AddressBook address = AddressBook.EMPTY.with(BOB, descriptor(BOB, 1).address());
     adopt(alone.merge(RingDelta.about(alone.root()).with(joined).with(address)));
     Host planner = isAtBob ? bob : ann;
@@ -103,8 +103,8 @@ class TwoKeepersTest {
     int asked = ann.reportsAsked.get() + bob.reportsAsked.get();
     planner.commit(plan);
     Awaitility.await().until(() -> ann.reportsAsked.get() + bob.reportsAsked.get() == asked + 2);
-    bob.keeper.tell(new PublishMark(joined.id(), 0, TransferMark.COMPLETE));
-    Awaitility.await().until(() -> !bob.state.ring().orElseThrow().marks().isEmpty());
+    bob.keeper.tell(new PublishProgress(joined.id(), 0, TransferProgress.COMPLETE));
+    Awaitility.await().until(() -> !bob.state.ring().orElseThrow().progress().isEmpty());
     ann.reports.complete(StorageReport.NONE);
     assertThat(planner.client.expectMessageClass(RingProtocol.Refused.class).reasons())
         .singleElement()
@@ -134,7 +134,7 @@ class TwoKeepersTest {
   }
 
   @Test
-  void nodeJoinsRingAndPublishesItsMarks() {
+  void nodeJoinsRingAndPublishesItsProgress() {
     ann.keeper.tell(new CreateRing(List.of(descriptor(ANN, 1)), 8, 2, ann.client.getRef()));
     ann.client.expectMessageClass(RingAdopted.class);
     ann.connectTo(bob);
@@ -161,7 +161,7 @@ class TwoKeepersTest {
     Ring ring = bob.state.ring().orElseThrow();
     for (int p = 0; p < ring.partitions(); p++) {
       if (ring.gaining(p).contains(BOB)) {
-        bob.keeper.tell(new PublishMark(adopted.ring(), p, TransferMark.COMPLETE));
+        bob.keeper.tell(new PublishProgress(adopted.ring(), p, TransferProgress.COMPLETE));
       }
     }
     Awaitility.await().atMost(TIMEOUT).until(() -> ann.isSettled() && bob.isSettled());

@@ -31,7 +31,7 @@ class BallotsProperties {
     assertThat(Ballots.ballotOf(stored)).isEqualTo(ballot);
     assertThat(Ballots.revisionOf(stored)).isEqualTo(revision);
     assertThat(Ballots.revisionOf(context.seen())).isEqualTo(revision);
-    assertThat(context.seen().hasMarks()).isFalse();
+    assertThat(context.seen().hasRequests()).isFalse();
   }
 
   @Property(tries = 200)

@@ -6,7 +6,7 @@ import io.gramme.core.causality.Dot;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.causality.PendingRemoves;
-import io.gramme.core.causality.RequestMarks;
+import io.gramme.core.causality.RequestEntries;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.State;
 import io.gramme.core.causality.Version;
@@ -135,7 +135,7 @@ final class DataTypeSimulation {
                 sentTwice(expected.operation).toEdit(seen),
                 seen,
                 now,
-                dot -> RequestMarks.NONE),
+                dot -> RequestEntries.NONE),
             replica.incarnation,
             random::nextLong);
     Version version = written.version();

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.entry;
 
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.LocalRecord;
-import io.gramme.core.causality.RequestMarks;
+import io.gramme.core.causality.RequestEntries;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.VersionVector;
 import io.gramme.core.causality.WriteIdentity;
@@ -105,8 +105,8 @@ class RecordTermsTest {
   private static LocalRecord write(
       LocalRecord record, long writer, WriteIdentity request, String term) {
     VersionVector seen = record.siblings().context();
-    RequestMarks.Change marks = (inherited, dot) -> inherited.with(request, dot, false);
-    var write = new LocalRecord.Write(seen, tagged("t_bin", term), request.time(), 9, marks);
+    RequestEntries.Change requests = (inherited, dot) -> inherited.with(request, dot, false);
+    var write = new LocalRecord.Write(seen, tagged("t_bin", term), request.time(), 9, requests);
     return record.write(write, 7, () -> writer).record();
   }
 

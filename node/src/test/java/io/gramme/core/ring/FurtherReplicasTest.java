@@ -21,7 +21,7 @@ class FurtherReplicasTest {
   private static Ring afterLeave(int maxReplicas) {
     List<Member> others = FIRST.members().stream().filter(it -> !it.id().equals(THIRD)).toList();
     return Ring.of(
-        FIRST.next(OWNER, 1, NewMembership.to(others), Ring.of(FIRST).marks(), maxReplicas));
+        FIRST.next(OWNER, 1, NewMembership.to(others), Ring.of(FIRST).progress(), maxReplicas));
   }
 
   @Test
@@ -37,11 +37,11 @@ class FurtherReplicasTest {
     assertThat(pending.groups(0, 3)).containsExactly(ORDER.subList(0, 3));
 
     List<NodeId> after = List.of(OWNER, ORDER.get(1), ORDER.get(3));
-    Ring joint = pending.with(pending.marks().with(0, OWNER, TransferMark.READY));
+    Ring joint = pending.with(pending.progress().with(0, OWNER, TransferProgress.READY));
     assertThat(joint.groups(0, 3)).containsExactly(ORDER.subList(0, 3), after);
     assertThat(joint.participants()).contains(THIRD);
 
-    Ring settled = joint.with(joint.marks().with(0, OWNER, TransferMark.COMPLETE));
+    Ring settled = joint.with(joint.progress().with(0, OWNER, TransferProgress.COMPLETE));
     assertThat(settled.groups(0, 3)).containsExactly(after);
     assertThat(settled.participants()).doesNotContain(THIRD);
   }

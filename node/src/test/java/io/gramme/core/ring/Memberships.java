@@ -44,7 +44,7 @@ public final class Memberships {
 
   /** The version after a change during which no partition has settled. */
   static RingVersion next(RingVersion version, NodeId author, long time, List<Member> changed) {
-    return version.next(author, time, changed, TransferMarks.none(version.id()));
+    return version.next(author, time, changed, RingProgress.none(version.id()));
   }
 
   public List<Member> now() {

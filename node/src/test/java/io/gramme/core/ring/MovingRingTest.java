@@ -23,8 +23,10 @@ class MovingRingTest {
       new Layout(Memberships.of("bob", "cat", "dan"), List.of(DAN, BOB, CAT, CAT));
   private static final RingVersion MOVING = moving(BEFORE, AFTER, Set.of());
   private static final Ring PENDING = Ring.of(MOVING);
-  private static final Ring JOINT = PENDING.with(PENDING.marks().with(0, DAN, TransferMark.READY));
-  private static final Ring SETTLED = JOINT.with(JOINT.marks().with(0, DAN, TransferMark.COMPLETE));
+  private static final Ring JOINT =
+      PENDING.with(PENDING.progress().with(0, DAN, TransferProgress.READY));
+  private static final Ring SETTLED =
+      JOINT.with(JOINT.progress().with(0, DAN, TransferProgress.COMPLETE));
 
   private static RingVersion moving(Layout before, Layout after, Set<NodeId> removed) {
     return new RingVersion(
@@ -40,7 +42,7 @@ class MovingRingTest {
   }
 
   @Test
-  void partitionSettlesWhenGainingNodesSetTheirMarks() {
+  void partitionSettlesWhenGainingNodesPublishTheirProgress() {
     assertThat(PENDING.gaining(0)).containsExactly(DAN);
     assertThat(PENDING.stage(0)).isEqualTo(Stage.PENDING);
     assertThat(JOINT.stage(0)).isEqualTo(Stage.JOINT);
@@ -49,7 +51,7 @@ class MovingRingTest {
     assertThat(PENDING.stage(1)).isEqualTo(Stage.SETTLED);
     assertThat(PENDING.isSettled()).isFalse();
     assertThat(SETTLED.isSettled()).isTrue();
-    assertThat(PENDING.with(PENDING.marks().with(0, BOB, TransferMark.COMPLETE)).stage(0))
+    assertThat(PENDING.with(PENDING.progress().with(0, BOB, TransferProgress.COMPLETE)).stage(0))
         .isEqualTo(Stage.PENDING);
   }
 
@@ -120,16 +122,16 @@ class MovingRingTest {
   }
 
   @Test
-  void rejectsMarksOfAnotherVersion() {
+  void rejectsProgressOfAnotherVersion() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> Ring.of(MOVING, TransferMarks.none(RingId.NONE)))
-        .withMessageContaining("do not apply to ring");
+        .isThrownBy(() -> Ring.of(MOVING, RingProgress.none(RingId.NONE)))
+        .withMessageContaining("does not apply to ring");
   }
 
   @Test
-  void sharesPreferenceListsWhenMarksChange() {
+  void sharesPreferenceListsWhenProgressChanges() {
     assertThat(JOINT.preferenceList(0)).isSameAs(PENDING.preferenceList(0));
-    assertThat(PENDING.with(PENDING.marks())).isSameAs(PENDING);
+    assertThat(PENDING.with(PENDING.progress())).isSameAs(PENDING);
     assertThat(JOINT).isNotEqualTo(PENDING);
   }
 
@@ -140,8 +142,9 @@ class MovingRingTest {
         Memberships.next(first, ANN, 1, Memberships.of("ann", "bob", "cat", "dan", "eve"));
     Ring ring = Ring.of(second);
     int moving = firstMoving(ring);
-    TransferMarks done = ring.marks();
-    for (NodeId node : ring.gaining(moving)) done = done.with(moving, node, TransferMark.COMPLETE);
+    RingProgress done = ring.progress();
+    for (NodeId node : ring.gaining(moving))
+      done = done.with(moving, node, TransferProgress.COMPLETE);
     RingVersion third = second.next(BOB, 2, Memberships.of("ann", "bob", "cat", "eve"), done);
     List<Integer> unsettled =
         IntStream.range(0, 16)

@@ -135,11 +135,11 @@ class StageProperties {
   /** The ring with all partitions pending, then joint, then settled. */
   private static List<Ring> stages(RingVersion version) {
     List<Ring> stages = new ArrayList<>(List.of(Ring.of(version)));
-    for (TransferMark mark : TransferMark.values()) {
+    for (TransferProgress reached : TransferProgress.values()) {
       Ring ring = stages.get(stages.size() - 1);
-      TransferMarks further = ring.marks();
+      RingProgress further = ring.progress();
       for (int p = 0; p < PARTITIONS; p++) {
-        for (NodeId node : ring.gaining(p)) further = further.with(p, node, mark);
+        for (NodeId node : ring.gaining(p)) further = further.with(p, node, reached);
       }
       stages.add(ring.with(further));
     }

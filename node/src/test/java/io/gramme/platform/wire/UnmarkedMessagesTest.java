@@ -48,7 +48,7 @@ class UnmarkedMessagesTest {
       RingGossip: Broadcast PeersAnswered PeersChanged RingHostsFound RingStateChanged
       RingGossip: SeedRingChanged SeedStatusChanged
       RingKeeper: MergeDelta PeersChanged
-      RingProtocol: Adopt Clear Commit CreateRing GetPlan GetRingSnapshot MeetMember PublishMark Stage StageNewcomer
+      RingProtocol: Adopt Clear Commit CreateRing GetPlan GetRingSnapshot MeetMember PublishProgress Stage StageNewcomer
       TransferProtocol: CleanUpRecords
       Transfers: ChangeLimit ConsistentTypeFound Pause PeersChanged Resume RingChanged
       VnodeProtocol: CreateVersion

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMark;
-import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.repair.antientropy.SessionOutcome.Ending;
 import io.gramme.repair.antientropy.SessionScheduler.Begin;
 import java.time.Duration;
@@ -31,7 +31,7 @@ class SessionSchedulerTransferTest {
 
   private static final Ring BEFORE = Ring.of(RingVersion.first(members("ann", "bob"), 8, 2));
   private static final Ring AFTER =
-      Ring.of(BEFORE.version().next(ANN, 1, members("ann", "bob", "cat"), BEFORE.marks()));
+      Ring.of(BEFORE.version().next(ANN, 1, members("ann", "bob", "cat"), BEFORE.progress()));
 
   /** A partition that cat gains. */
   private static final int MOVING =
@@ -80,7 +80,8 @@ class SessionSchedulerTransferTest {
   void comparesSlowNewReplicaWithReadyOne() {
     NodeId dan = new NodeId("dan");
     Ring both =
-        Ring.of(BEFORE.version().next(ANN, 1, members("ann", "bob", "cat", "dan"), BEFORE.marks()));
+        Ring.of(
+            BEFORE.version().next(ANN, 1, members("ann", "bob", "cat", "dan"), BEFORE.progress()));
     int moving =
         Stream.iterate(0, p -> p + 1)
             .filter(p -> both.gaining(p).containsAll(Set.of(CAT, dan)))
@@ -93,7 +94,8 @@ class SessionSchedulerTransferTest {
     scheduler.begin(0).forEach(each -> scheduler.onEnded(each.pair(), complete(), 0, random));
     assertThat(scheduler.isComparedSince(moving, since)).isTrue();
 
-    scheduler.onRing(both.with(both.marks().with(moving, dan, TransferMark.READY)), 0, random);
+    scheduler.onRing(
+        both.with(both.progress().with(moving, dan, TransferProgress.READY)), 0, random);
     assertThat(scheduler.isComparedSince(moving, since)).isFalse();
     scheduler.begin(0).forEach(each -> scheduler.onEnded(each.pair(), complete(), 0, random));
     assertThat(scheduler.isComparedSince(moving, since)).isTrue();
@@ -115,7 +117,7 @@ class SessionSchedulerTransferTest {
     SessionScheduler scheduler = new SessionScheduler(leaver, SETTINGS);
     scheduler.onRing(AFTER, 0, random);
     assertThat(scheduler.primaryPartitions()).contains(MOVING);
-    scheduler.onRing(marked(AFTER, TransferMark.COMPLETE), 0, random);
+    scheduler.onRing(progressed(AFTER, TransferProgress.COMPLETE), 0, random);
     assertThat(scheduler.primaryPartitions()).doesNotContain(MOVING);
   }
 
@@ -129,15 +131,15 @@ class SessionSchedulerTransferTest {
   }
 
   private static Ring ready(Ring ring) {
-    return marked(ring, TransferMark.READY);
+    return progressed(ring, TransferProgress.READY);
   }
 
-  private static Ring marked(Ring ring, TransferMark mark) {
-    TransferMarks marks = ring.marks();
+  private static Ring progressed(Ring ring, TransferProgress reached) {
+    RingProgress progress = ring.progress();
     for (int p = 0; p < ring.partitions(); p++) {
-      for (NodeId node : ring.gaining(p)) marks = marks.with(p, node, mark);
+      for (NodeId node : ring.gaining(p)) progress = progress.with(p, node, reached);
     }
-    return ring.with(marks);
+    return ring.with(progress);
   }
 
   private static SessionOutcome complete() {

@@ -6,9 +6,9 @@ import io.gramme.cluster.liveness.Peers;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMark;
-import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.repair.QueueHost;
 import io.gramme.repair.ReplyTo;
 import io.gramme.repair.antientropy.AntiEntropy;
@@ -155,7 +155,7 @@ class EnrolmentsTest {
     Ring pending = next(ring(1, ANN, BOB, CAT), ANN, BOB, DAN);
     startComparison(pending);
     assertThat(asked).containsExactlyInAnyOrder(BOB, CAT);
-    enrolments.onRing(marked(pending, TransferMark.READY));
+    enrolments.onRing(progressed(pending, TransferProgress.READY));
     expectNewRound();
     assertThat(floors).containsEntry(0, 9L);
   }
@@ -172,7 +172,7 @@ class EnrolmentsTest {
 
   @Test
   void gainedReplicaEnrolsWithOldReplicasOnlyAfterItsFences() {
-    Ring joint = marked(next(ring(1, BOB, CAT, EVE), ANN, CAT, DAN), TransferMark.READY);
+    Ring joint = progressed(next(ring(1, BOB, CAT, EVE), ANN, CAT, DAN), TransferProgress.READY);
     start(joint);
     run(3 * WAIT);
     assertThat(questions).isEmpty();
@@ -190,7 +190,7 @@ class EnrolmentsTest {
   @Test
   void gainedReplicaEnrolsAlthoughItHasEntryFromEarlierRing() {
     floors.put(0, 1L);
-    Ring joint = marked(next(ring(1, BOB, CAT, EVE), ANN, BOB, CAT), TransferMark.READY);
+    Ring joint = progressed(next(ring(1, BOB, CAT, EVE), ANN, BOB, CAT), TransferProgress.READY);
     start(joint);
     reportFences(joint);
     run(WAIT + TICK);
@@ -200,7 +200,7 @@ class EnrolmentsTest {
 
   @Test
   void roundFromBeforeFencesDoesNotEndTransfer() {
-    Ring joint = marked(next(ring(1, ANN, BOB, CAT), ANN), TransferMark.READY);
+    Ring joint = progressed(next(ring(1, ANN, BOB, CAT), ANN), TransferProgress.READY);
     startComparison(joint);
     reportFences(joint);
     expectNewRound();
@@ -210,10 +210,10 @@ class EnrolmentsTest {
   @Test
   void forgetsRequestOfEarlierRing() {
     Ring first = ring(1, BOB, CAT, EVE);
-    Ring joint = marked(next(first, ANN, BOB, CAT), TransferMark.READY);
+    Ring joint = progressed(next(first, ANN, BOB, CAT), TransferProgress.READY);
     start(joint);
     reportFences(joint);
-    enrolments.onRing(marked(next(first, ANN, BOB, DAN), TransferMark.READY));
+    enrolments.onRing(progressed(next(first, ANN, BOB, DAN), TransferProgress.READY));
     reportFences(joint);
     run(3 * WAIT);
     assertThat(questions).isEmpty();
@@ -221,8 +221,8 @@ class EnrolmentsTest {
 
   @Test
   void gainedReplicaEnrolsByItselfWhenTypeIsNewerThanItsTransfer() {
-    Ring joint = marked(next(ring(1, BOB, CAT, EVE), ANN, CAT, DAN), TransferMark.READY);
-    start(joint.with(joint.marks().with(0, ANN, TransferMark.COMPLETE)));
+    Ring joint = progressed(next(ring(1, BOB, CAT, EVE), ANN, CAT, DAN), TransferProgress.READY);
+    start(joint.with(joint.progress().with(0, ANN, TransferProgress.COMPLETE)));
     run(WAIT);
     assertThat(floors).containsEntry(0, 11L);
   }
@@ -291,13 +291,13 @@ class EnrolmentsTest {
 
   private static Ring next(Ring ring, NodeId... members) {
     List<Member> all = Stream.of(members).map(Member::of).toList();
-    return Ring.of(ring.version().next(BOB, 1, all, ring.marks()));
+    return Ring.of(ring.version().next(BOB, 1, all, ring.progress()));
   }
 
-  private static Ring marked(Ring ring, TransferMark mark) {
-    TransferMarks marks = ring.marks();
-    for (NodeId node : ring.gaining(0)) marks = marks.with(0, node, mark);
-    return ring.with(marks);
+  private static Ring progressed(Ring ring, TransferProgress reached) {
+    RingProgress progress = ring.progress();
+    for (NodeId node : ring.gaining(0)) progress = progress.with(0, node, reached);
+    return ring.with(progress);
   }
 
   private long elapsedMillis() {

@@ -79,7 +79,7 @@ class RunningReapsTest {
     host.respond();
     host.fireTimers();
     assertThat(host.node().stats().backlogs().seconds()).containsOnlyKeys(Backlogs.Work.REAPING);
-    reaps.onRing(Ring.of(ring.version().next(ANN, 1, List.of(Member.of(ANN)), ring.marks())));
+    reaps.onRing(Ring.of(ring.version().next(ANN, 1, List.of(Member.of(ANN)), ring.progress())));
     assertThat(host.node().stats().backlogs().seconds()).isEmpty();
   }
 
@@ -94,7 +94,7 @@ class RunningReapsTest {
   @Test
   void ignoresRepliesToRoundsOfEarlierRing() {
     begin();
-    reaps.onRing(Ring.of(ring.version().next(ANN, 1, List.of(Member.of(ANN)), ring.marks())));
+    reaps.onRing(Ring.of(ring.version().next(ANN, 1, List.of(Member.of(ANN)), ring.progress())));
     host.respond();
     assertThat(counted).isEmpty();
     assertThat(reaps.view().count()).isZero();

@@ -129,7 +129,7 @@ class SharedMarksTest {
   void endsWithItsRing() {
     confirm(0);
     confirm(1);
-    reaps.onRing(Ring.of(ring.version().next(ANN, 1, List.of(Member.of(ANN)), ring.marks())));
+    reaps.onRing(Ring.of(ring.version().next(ANN, 1, List.of(Member.of(ANN)), ring.progress())));
     storeMarks(1);
     assertThat(marks).isEmpty();
   }
@@ -137,7 +137,7 @@ class SharedMarksTest {
   @Test
   void sharesNoMarkBetweenRoundsWithOtherAddresses() {
     nextPage = Blob.wrap(new byte[] {1});
-    reaps.onRing(Ring.of(ring.version().next(ANN, 1, List.of(Member.of(ANN)), ring.marks())));
+    reaps.onRing(Ring.of(ring.version().next(ANN, 1, List.of(Member.of(ANN)), ring.progress())));
     reaps.onTick();
     nextPage = Blob.EMPTY;
     reaps.onPeers(Peers.NONE);

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMark;
-import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.documents.TransferStatus.Outgoing;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ class CleanupPlanTest {
   private static final NodeId BOB = new NodeId("bob");
   private static final RingVersion ALONE = RingVersion.first(members("ann"), 8, 1);
   private static final Ring MOVING =
-      Ring.of(ALONE.next(ANN, 1, members("ann", "bob"), TransferMarks.none(ALONE.id())));
+      Ring.of(ALONE.next(ANN, 1, members("ann", "bob"), RingProgress.none(ALONE.id())));
 
   private final CleanupPlan plan = new CleanupPlan(1_000, 3_600_000);
 
@@ -31,7 +31,7 @@ class CleanupPlanTest {
     plan.onRing(MOVING, ANN);
     assertThat(plan.next(0)).isEmpty();
     int first = MOVING.partitionsOf(BOB).get(0);
-    plan.onRing(MOVING.with(MOVING.marks().with(first, BOB, TransferMark.COMPLETE)), ANN);
+    plan.onRing(MOVING.with(MOVING.progress().with(first, BOB, TransferProgress.COMPLETE)), ANN);
     assertThat(plan.next(0)).hasValue(first);
   }
 
@@ -75,10 +75,10 @@ class CleanupPlanTest {
   }
 
   private static Ring settled() {
-    TransferMarks marks = MOVING.marks();
+    RingProgress progress = MOVING.progress();
     for (int partition : MOVING.partitionsOf(BOB))
-      marks = marks.with(partition, BOB, TransferMark.COMPLETE);
-    return MOVING.with(marks);
+      progress = progress.with(partition, BOB, TransferProgress.COMPLETE);
+    return MOVING.with(progress);
   }
 
   private static List<Member> members(String... names) {

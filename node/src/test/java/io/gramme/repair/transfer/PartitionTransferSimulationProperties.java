@@ -4,7 +4,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
-/** Transfers with faults end, and publish only correct marks. */
+/** Transfers with faults end, and publish only correct progress. */
 class PartitionTransferSimulationProperties {
 
   @Property(tries = 2_000)

@@ -6,7 +6,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.Stage;
-import io.gramme.core.ring.TransferMark;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.repair.transfer.TransferRound.Finished;
 import io.gramme.repair.transfer.TransferRound.Plan;
 import io.gramme.repair.transfer.TransferRound.RingView;
@@ -35,7 +35,7 @@ public final class SimulatedTransfers {
     /** Asks a replica. The response is whether it has performed the request, or it is lost. */
     void ask(Request request, int partition, NodeId replica, Consumer<Boolean> response);
 
-    void publish(RingId of, int partition, TransferMark mark);
+    void publish(RingId of, int partition, TransferProgress reached);
 
     void after(Duration time, Runnable event);
 
@@ -57,7 +57,7 @@ public final class SimulatedTransfers {
   }
 
   /**
-   * The ring or its transfer marks have changed.
+   * The ring or its transfer progress has changed.
    *
    * @param gained the partitions that this node gains by the version
    */
@@ -115,10 +115,10 @@ public final class SimulatedTransfers {
 
     RingView view() {
       Ring now = ring.orElseThrow();
-      Optional<TransferMark> mark = Optional.empty();
-      for (TransferMark each : TransferMark.values())
-        if (now.marks().has(partition, self, each)) mark = Optional.of(each);
-      return new RingView(now.stage(partition), mark);
+      Optional<TransferProgress> reached = Optional.empty();
+      for (TransferProgress each : TransferProgress.values())
+        if (now.progress().has(partition, self, each)) reached = Optional.of(each);
+      return new RingView(now.stage(partition), reached);
     }
 
     void apply(io.gramme.core.machine.Step<TransferRound, TransferEffect> step) {
@@ -178,9 +178,9 @@ public final class SimulatedTransfers {
     }
 
     @Override
-    public void publish(TransferMark mark) {
+    public void publish(TransferProgress reached) {
       RingId of = ring.orElseThrow().id();
-      environment.after(Duration.ZERO, () -> environment.publish(of, partition, mark));
+      environment.after(Duration.ZERO, () -> environment.publish(of, partition, reached));
     }
 
     @Override

@@ -7,7 +7,7 @@ import io.gramme.core.machine.Step;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Stage;
-import io.gramme.core.ring.TransferMark;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.repair.transfer.TransferEffect.Await;
 import io.gramme.repair.transfer.TransferEffect.Compare;
 import io.gramme.repair.transfer.TransferEffect.DeleteCheckpoint;
@@ -159,15 +159,15 @@ class TransferRoundTest {
     assertThat(step.next().onCompared(0).effects()).isEmpty();
     step = step.next().onCompared(1);
     assertThat(step.effects())
-        .containsExactly(new Publish(TransferMark.READY), new Await(BACK_OFF));
+        .containsExactly(new Publish(TransferProgress.READY), new Await(BACK_OFF));
   }
 
   @Test
-  void repeatsMarkUntilRingContainsIt() {
+  void repeatsProgressUntilRingContainsIt() {
     ready(pending());
     assertThat(step.next().onTimer().effects())
-        .containsExactly(new Publish(TransferMark.READY), new Await(BACK_OFF));
-    step = step.next().onRingView(new RingView(Stage.PENDING, Optional.of(TransferMark.READY)));
+        .containsExactly(new Publish(TransferProgress.READY), new Await(BACK_OFF));
+    step = step.next().onRingView(new RingView(Stage.PENDING, Optional.of(TransferProgress.READY)));
     assertThat(step.next().onTimer().effects()).containsExactly(new Await(BACK_OFF));
   }
 
@@ -201,7 +201,7 @@ class TransferRoundTest {
     assertThat(step.effects()).containsExactly(new Compare(1), new Await(TIMEOUT));
     step = step.next().onCompared(1);
     assertThat(step.effects())
-        .containsExactly(new Publish(TransferMark.COMPLETE), new Await(BACK_OFF));
+        .containsExactly(new Publish(TransferProgress.COMPLETE), new Await(BACK_OFF));
   }
 
   @Test
@@ -217,7 +217,8 @@ class TransferRoundTest {
     assertThat(step.effects()).containsExactly(new Compare(2), new Await(TIMEOUT));
     assertThat(step.next().onCompared(1).effects()).isEmpty();
     assertThat(step.next().onConsistentType().effects()).contains(new Enrol());
-    assertThat(step.next().onCompared(2).effects()).contains(new Publish(TransferMark.COMPLETE));
+    assertThat(step.next().onCompared(2).effects())
+        .contains(new Publish(TransferProgress.COMPLETE));
   }
 
   /** It started before the fences and can lack later writes. */
@@ -246,7 +247,7 @@ class TransferRoundTest {
     assertThat(step.next().onTimer().effects()).containsExactly(new Enrol(), new Await(TIMEOUT));
     step = step.next().onEnrolled();
     assertThat(step.effects())
-        .containsExactly(new Publish(TransferMark.COMPLETE), new Await(BACK_OFF));
+        .containsExactly(new Publish(TransferProgress.COMPLETE), new Await(BACK_OFF));
     assertThat(step.next().onEnrolled().effects()).isEmpty();
   }
 
@@ -267,7 +268,7 @@ class TransferRoundTest {
     step = step.next().onStored(1, REST);
     assertThat(step.next().onConsistentType().effects()).isEmpty();
     step = step.next().onCompared(2);
-    assertThat(step.effects()).contains(new Publish(TransferMark.READY));
+    assertThat(step.effects()).contains(new Publish(TransferProgress.READY));
     step = step.next().onRingView(joint()).and(TransferRound::onTimer);
     step = step.next().onFenced(ANN).and(round -> round.onFenced(BOB));
     assertThat(step.effects()).containsExactly(new Enrol(), new Await(TIMEOUT));
@@ -293,17 +294,17 @@ class TransferRoundTest {
   }
 
   @Test
-  void continuesAtPublishedMarkAfterRestart() {
+  void continuesAtPublishedProgressAfterRestart() {
     assertThat(TransferRound.begin(PLAN, Checkpoint.START, joint(), BOTH).effects())
-        .containsExactly(new Publish(TransferMark.READY), new Await(SETTLE));
+        .containsExactly(new Publish(TransferProgress.READY), new Await(SETTLE));
     assertThat(
             TransferRound.begin(
                     PLAN,
                     Checkpoint.START,
-                    new RingView(Stage.JOINT, Optional.of(TransferMark.COMPLETE)),
+                    new RingView(Stage.JOINT, Optional.of(TransferProgress.COMPLETE)),
                     BOTH)
                 .effects())
-        .containsExactly(new Publish(TransferMark.COMPLETE), new Await(BACK_OFF));
+        .containsExactly(new Publish(TransferProgress.COMPLETE), new Await(BACK_OFF));
   }
 
   @Test
@@ -346,6 +347,6 @@ class TransferRoundTest {
   }
 
   private static RingView joint() {
-    return new RingView(Stage.JOINT, Optional.of(TransferMark.READY));
+    return new RingView(Stage.JOINT, Optional.of(TransferProgress.READY));
   }
 }

@@ -7,7 +7,7 @@ import io.gramme.core.machine.Step;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Stage;
-import io.gramme.core.ring.TransferMark;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.repair.transfer.TransferRound.Finished;
 import io.gramme.repair.transfer.TransferRound.Plan;
 import io.gramme.repair.transfer.TransferRound.RingView;
@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * Coordinators with an old ring write to two of the three. Messages are lost, repeated and late,
  * and every node crashes.
  *
- * <p>It finds two faults that the 70 histories of {@code ClusterSimulationTest} miss: a lost mark
+ * <p>It finds two faults that the 70 histories of {@code ClusterSimulationTest} miss: lost progress
  * COMPLETE that is not published again, and a fetch that begins without a reachable source.
  */
 final class TransferSimulation implements TransferEffect.Shell {
@@ -65,7 +65,7 @@ final class TransferSimulation implements TransferEffect.Shell {
   private final Set<Integer> acknowledged = new TreeSet<>();
   private final Set<Long> compared = new TreeSet<>();
   private Checkpoint saved = Checkpoint.START;
-  private Optional<TransferMark> mark = Optional.empty();
+  private Optional<TransferProgress> reached = Optional.empty();
   private Stage stage = Stage.PENDING;
   private boolean othersReady;
 
@@ -120,7 +120,7 @@ final class TransferSimulation implements TransferEffect.Shell {
     incarnation++;
     timer = false;
     compared.clear();
-    apply(TransferRound.begin(PLAN, saved, new RingView(stage, mark), reachable()));
+    apply(TransferRound.begin(PLAN, saved, new RingView(stage, reached), reachable()));
   }
 
   private Set<NodeId> reachable() {
@@ -154,14 +154,14 @@ final class TransferSimulation implements TransferEffect.Shell {
   }
 
   private void gossip() {
-    if (mark.isPresent() && othersReady && stage == Stage.PENDING) stage = Stage.JOINT;
-    if (mark.equals(Optional.of(TransferMark.COMPLETE)) && stage == Stage.JOINT) {
+    if (reached.isPresent() && othersReady && stage == Stage.PENDING) stage = Stage.JOINT;
+    if (reached.equals(Optional.of(TransferProgress.COMPLETE)) && stage == Stage.JOINT) {
       if (isCalm || random.nextInt(20) == 0) stage = Stage.SETTLED;
     }
     for (Holder holder : holders.values()) {
       if (holder.isUp && random.nextInt(4) == 0) adopt(holder);
     }
-    if (random.nextInt(3) == 0) apply(round.onRingView(new RingView(stage, mark)));
+    if (random.nextInt(3) == 0) apply(round.onRingView(new RingView(stage, reached)));
   }
 
   private void adopt(Holder holder) {
@@ -265,15 +265,15 @@ final class TransferSimulation implements TransferEffect.Shell {
   }
 
   @Override
-  public void publish(TransferMark next) {
-    if (next == TransferMark.COMPLETE && mark.filter(known -> known == next).isEmpty()) {
+  public void publish(TransferProgress next) {
+    if (next == TransferProgress.COMPLETE && reached.filter(known -> known == next).isEmpty()) {
       assertThat(holders.values())
           .as("all are fenced")
           .allMatch(each -> each.fence != Stage.PENDING);
       assertThat(stored).as("nothing acknowledged is missing").containsAll(acknowledged);
     }
     if (lost()) return;
-    mark = mark.filter(known -> known.compareTo(next) >= 0).or(() -> Optional.of(next));
+    reached = reached.filter(known -> known.compareTo(next) >= 0).or(() -> Optional.of(next));
   }
 
   @Override

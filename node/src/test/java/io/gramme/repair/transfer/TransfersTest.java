@@ -16,10 +16,10 @@ import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Value;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
 import io.gramme.core.ring.Stage;
-import io.gramme.core.ring.TransferMark;
-import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.platform.admission.FreeAdmission;
 import io.gramme.repair.antientropy.AntiEntropy;
 import io.gramme.repair.antientropy.FilledReplicasFile;
@@ -90,7 +90,7 @@ class TransfersTest {
                   .withOnlyPath("gramme.vnode-dispatcher")));
   private final TestProbe<VnodeProtocol.Reply> replies = kit.createTestProbe();
   private final AtomicReference<TransfersView> view = new AtomicReference<>(TransfersView.NONE);
-  private final Map<Integer, TransferMark> marks = new ConcurrentHashMap<>();
+  private final Map<Integer, TransferProgress> progress = new ConcurrentHashMap<>();
   private final Set<Key> refused = ConcurrentHashMap.newKeySet();
   private final VerifiedReplicas verified = VerifiedReplicas.allVerified();
   private final TestProbe<Enrolments.EnrolGained> enroller = kit.createTestProbe();
@@ -128,27 +128,27 @@ class TransfersTest {
     for (int i = 0; i < 200; i++) create(bob, i % PARTITIONS, key(i), 2);
     start();
     tell(joining);
-    Awaitility.await().until(() -> allAre(TransferMark.READY));
+    Awaitility.await().until(() -> allAre(TransferProgress.READY));
     for (int i = 0; i < 200; i++)
       assertThat(find(ann, i % PARTITIONS, key(i)).siblings().isEmpty()).as("key " + i).isFalse();
     assertThat(verified.isVerified(1)).isTrue();
 
-    Ring joint = with(joining, TransferMark.READY);
+    Ring joint = with(joining, TransferProgress.READY);
     assertThat(joint.stage(0)).isEqualTo(Stage.JOINT);
     tell(joint);
     Awaitility.await().until(() -> phase(0, Phase.FENCING) && phase(1, Phase.FENCING));
-    assertThat(marks).containsEntry(0, TransferMark.READY);
+    assertThat(progress).containsEntry(0, TransferProgress.READY);
     Awaitility.await()
         .until(() -> view.get().incoming().get(0).lastError().equals("bob: RING_BEHIND"));
 
     create(bob, 0, key(1_000), 2);
     for (int p = 0; p < PARTITIONS; p++) fencesOfBob.adopt(p, joint.stamp(p));
-    Awaitility.await().until(() -> allAre(TransferMark.COMPLETE));
+    Awaitility.await().until(() -> allAre(TransferProgress.COMPLETE));
     assertThat(find(ann, 0, key(1_000)).siblings().isEmpty()).isFalse();
     assertThat(answerTo(bob, new Get(1, 0, joining.stamp(0), key(0), LATER, replies.getRef())))
         .isEqualTo(new Refused(1, BOB, Reason.RING_CHANGED));
 
-    tell(with(joining, TransferMark.COMPLETE));
+    tell(with(joining, TransferProgress.COMPLETE));
     Awaitility.await().until(() -> view.get().incoming().isEmpty());
     assertThat(checkpoints.read(0, joining.id())).isEqualTo(Checkpoint.START);
   }
@@ -157,13 +157,13 @@ class TransfersTest {
   void enrolsWhenCatalogHadConsistentTypeBeforeTransfer() {
     hasConsistentType.set(true);
     start();
-    Ring joint = with(joining(2), TransferMark.READY);
+    Ring joint = with(joining(2), TransferProgress.READY);
     for (int p = 0; p < PARTITIONS; p++) fencesOfBob.adopt(p, joint.stamp(p));
     tell(joint);
     var request = enroller.expectMessageClass(Enrolments.EnrolGained.class);
-    assertThat(marks).doesNotContainValue(TransferMark.COMPLETE);
+    assertThat(progress).doesNotContainValue(TransferProgress.COMPLETE);
     request.replyTo().tell(new Enrolments.Enrolled());
-    Awaitility.await().until(() -> marks.get(request.partition()) == TransferMark.COMPLETE);
+    Awaitility.await().until(() -> progress.get(request.partition()) == TransferProgress.COMPLETE);
   }
 
   @Test
@@ -179,7 +179,7 @@ class TransfersTest {
     for (int i = 0; i < checkpoint.keys(); i++)
       assertThat(find(ann, 0, key(i)).siblings().isEmpty()).as("key " + i).isFalse();
     refused.clear();
-    Awaitility.await().until(() -> marks.get(0) == TransferMark.READY);
+    Awaitility.await().until(() -> progress.get(0) == TransferProgress.READY);
     assertThat(find(ann, 0, key(100)).siblings().isEmpty()).isFalse();
     assertThat(checkpoints.read(0, joining.id()).keys()).isEqualTo(200);
   }
@@ -206,7 +206,7 @@ class TransfersTest {
     assertThat(checkpoints.read(0, joining.id()).keys()).isEqualTo(before);
     transfers.tell(new Transfers.Resume(operator.getRef()));
     assertThat(operator.receiveMessage().isPaused()).isFalse();
-    Awaitility.await().until(() -> marks.get(0) == TransferMark.READY);
+    Awaitility.await().until(() -> progress.get(0) == TransferProgress.READY);
     assertThat(checkpoints.read(0, joining.id()).keys()).isEqualTo(200);
   }
 
@@ -216,14 +216,14 @@ class TransfersTest {
     Ring joining =
         Ring.of(
             RingVersion.first(List.of(Member.of(ANN)), PARTITIONS, 1)
-                .next(ANN, 1, members("ann", "bob"), TransferMarks.none(first(1, "ann").id())));
+                .next(ANN, 1, members("ann", "bob"), RingProgress.none(first(1, "ann").id())));
     int moved = joining.partitionsOf(BOB).get(0);
     int kept = joining.partitionsOf(ANN).get(0);
     for (int i = 0; i < 50; i++) create(ann, moved, key(i), 1);
     create(ann, kept, key(0), 1);
     fencesOfBob.adopt(joining);
     start();
-    tell(with(joining, TransferMark.COMPLETE));
+    tell(with(joining, TransferProgress.COMPLETE));
     Awaitility.await().until(() -> view.get().outgoing().recordsCleanedUp() == 50);
     Awaitility.await().until(() -> view.get().outgoing().partitionsNotChecked() == 0);
     for (int i = 0; i < 50; i++) {
@@ -238,8 +238,8 @@ class TransfersTest {
   void keepsRecordsWhenBobHasPassedThePartitionOn() {
     RingVersion alone = first(1, "ann");
     Ring joining =
-        Ring.of(alone.next(ANN, 1, members("ann", "bob"), TransferMarks.none(alone.id())));
-    Ring settled = with(joining, TransferMark.COMPLETE);
+        Ring.of(alone.next(ANN, 1, members("ann", "bob"), RingProgress.none(alone.id())));
+    Ring settled = with(joining, TransferProgress.COMPLETE);
     int moved = joining.partitionsOf(BOB).get(0);
     create(ann, moved, key(0), 1);
     fencesOfBob.adopt(moved, settled.stamp(moved) + 1);
@@ -254,14 +254,14 @@ class TransfersTest {
     Ring joining =
         Ring.of(
             RingVersion.first(List.of(Member.of(ANN)), PARTITIONS, 1)
-                .next(ANN, 1, members("ann", "bob"), TransferMarks.none(first(1, "ann").id())));
+                .next(ANN, 1, members("ann", "bob"), RingProgress.none(first(1, "ann").id())));
     int moved = joining.partitionsOf(BOB).get(0);
     create(ann, moved, key(0), 1);
     fencesOfBob.adopt(joining);
     start();
     tell(joining);
     setPeers(false);
-    tell(with(joining, TransferMark.COMPLETE));
+    tell(with(joining, TransferProgress.COMPLETE));
     Awaitility.await().until(() -> view.get().outgoing().partitionsUnfinished() == 1);
     assertThat(view.get().outgoing().lastError()).contains("1 records");
     assertThat(find(ann, moved, key(0)).siblings().isEmpty()).isFalse();
@@ -269,8 +269,8 @@ class TransfersTest {
     Awaitility.await().until(() -> view.get().outgoing().recordsCleanedUp() == 1);
   }
 
-  private boolean allAre(TransferMark mark) {
-    return marks.size() == PARTITIONS && marks.values().stream().allMatch(mark::equals);
+  private boolean allAre(TransferProgress reached) {
+    return progress.size() == PARTITIONS && progress.values().stream().allMatch(reached::equals);
   }
 
   private boolean phase(int partition, Phase phase) {
@@ -286,7 +286,7 @@ class TransfersTest {
   /** Bob was the only member. Ann joins and gains every partition. */
   private static Ring joining(int replicas) {
     RingVersion alone = first(replicas, "bob");
-    return Ring.of(alone.next(BOB, 1, members("ann", "bob"), TransferMarks.none(alone.id())));
+    return Ring.of(alone.next(BOB, 1, members("ann", "bob"), RingProgress.none(alone.id())));
   }
 
   private static RingVersion first(int replicas, String... names) {
@@ -297,12 +297,12 @@ class TransfersTest {
     return Stream.of(names).map(NodeId::new).map(Member::of).toList();
   }
 
-  private static Ring with(Ring ring, TransferMark mark) {
-    TransferMarks marks = ring.marks();
+  private static Ring with(Ring ring, TransferProgress reached) {
+    RingProgress progress = ring.progress();
     for (int p = 0; p < PARTITIONS; p++) {
-      for (NodeId node : ring.gaining(p)) marks = marks.with(p, node, mark);
+      for (NodeId node : ring.gaining(p)) progress = progress.with(p, node, reached);
     }
-    return ring.with(marks);
+    return ring.with(progress);
   }
 
   private void tell(Ring ring) {
@@ -331,7 +331,7 @@ class TransfersTest {
                     SETTINGS,
                     hasConsistentType::get,
                     () -> 1,
-                    (of, partition, mark) -> marks.put(partition, mark),
+                    (of, partition, reached) -> progress.put(partition, reached),
                     view::set)),
             DispatcherSelector.fromConfig("gramme.vnode-dispatcher"));
     transfers.tell(new Transfers.PeersChanged(peers(true)));

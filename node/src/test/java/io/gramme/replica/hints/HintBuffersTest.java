@@ -291,7 +291,7 @@ class HintBuffersTest {
         RING.version().members().stream().filter(it -> !it.id().equals(removed)).toList();
     return Ring.of(
         RING.version()
-            .next(BOB, 1, new NewMembership(others, Set.of(removed), Map.of()), RING.marks()));
+            .next(BOB, 1, new NewMembership(others, Set.of(removed), Map.of()), RING.progress()));
   }
 
   @Test
@@ -419,7 +419,7 @@ class HintBuffersTest {
     NodeId dan = new NodeId("dan");
     List<Member> members = List.of(Member.of(ANN), Member.of(dan), Member.of(new NodeId("cat")));
     var replacement = new NewMembership(members, Set.of(BOB), Map.of(BOB, dan));
-    Ring replacing = Ring.of(RING.version().next(ANN, 0, replacement, RING.marks()));
+    Ring replacing = Ring.of(RING.version().next(ANN, 0, replacement, RING.progress()));
     start(1 << 20);
     hints.tell(new HintBuffers.RingChanged(replacing));
     storeHint(BOB, 1, "milk", soon());

@@ -20,9 +20,9 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Value;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMark;
-import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.replica.hints.HintRules.ClusterView;
 import io.gramme.replica.hints.HintRules.Recipient;
 import io.gramme.replica.vnode.RecordRules;
@@ -55,7 +55,7 @@ class MovingHintsTest {
 
   private static final RingVersion BEFORE = RingVersion.first(members("ann", "bob", "cat"), 8, 2);
   private static final Ring LEAVING =
-      Ring.of(BEFORE.next(BOB, 1, members("bob", "cat"), TransferMarks.none(BEFORE.id())));
+      Ring.of(BEFORE.next(BOB, 1, members("bob", "cat"), RingProgress.none(BEFORE.id())));
 
   /** A partition that ann stores until its transfer is settled. */
   private static final int MOVING =
@@ -70,14 +70,14 @@ class MovingHintsTest {
   /** The new replicas may have ended their last comparison with the leaving node. */
   @Test
   void sendsHintToNewReplicaWhilePartitionIsJoint() {
-    assertThat(recipient(marked(TransferMark.READY), Set.of(ANN, CAT)))
+    assertThat(recipient(progressed(TransferProgress.READY), Set.of(ANN, CAT)))
         .contains(new Recipient(CAT, false));
-    assertThat(recipient(marked(TransferMark.READY), Set.of(ANN))).isEmpty();
+    assertThat(recipient(progressed(TransferProgress.READY), Set.of(ANN))).isEmpty();
   }
 
   @Test
   void sendsHintToAnyReplicaWhenPartitionIsSettled() {
-    Ring settled = marked(TransferMark.COMPLETE);
+    Ring settled = progressed(TransferProgress.COMPLETE);
     assertThat(settled.participants()).doesNotContain(ANN);
     assertThat(recipient(settled, Set.of(ANN, CAT))).contains(new Recipient(CAT, false));
     assertThat(RULES.mayDeliver(ANN, 0, new ClusterView(CAT, settled, Set.of(CAT)), 1)).isTrue();
@@ -86,7 +86,7 @@ class MovingHintsTest {
   @Test
   void sendsHintToAnyReplicaWhenOwnLeaveEnds() {
     var position = new HintPosition(MOVING, CART);
-    var view = new ClusterView(ANN, marked(TransferMark.READY), Set.of(ANN, CAT));
+    var view = new ClusterView(ANN, progressed(TransferProgress.READY), Set.of(ANN, CAT));
 
     assertThat(RULES.mayDeliver(BOB, 0, view, 1)).isTrue();
     assertThat(RULES.recipient(BOB, position, HINT, view, 1)).contains(new Recipient(CAT, true));
@@ -95,7 +95,7 @@ class MovingHintsTest {
 
   @Test
   void passesFencesOnlyWithValueThatIsTooYoungForReapedDelete() {
-    var outside = new ClusterView(ANN, marked(TransferMark.COMPLETE), Set.of(ANN));
+    var outside = new ClusterView(ANN, progressed(TransferProgress.COMPLETE), Set.of(ANN));
     Hint state = hintOf(new DataTypeState(DataType.SET, true, Blob.utf8("old elements")));
 
     assertThat(RULES.stamp(hintOf(Value.text("milk")), outside, 9_999))
@@ -114,12 +114,12 @@ class MovingHintsTest {
         ANN, new HintPosition(MOVING, CART), HINT, new ClusterView(CAT, ring, reachable), 1);
   }
 
-  private static Ring marked(TransferMark mark) {
-    TransferMarks marks = LEAVING.marks();
+  private static Ring progressed(TransferProgress reached) {
+    RingProgress progress = LEAVING.progress();
     for (int p = 0; p < LEAVING.partitions(); p++) {
-      for (NodeId node : LEAVING.gaining(p)) marks = marks.with(p, node, mark);
+      for (NodeId node : LEAVING.gaining(p)) progress = progress.with(p, node, reached);
     }
-    return LEAVING.with(marks);
+    return LEAVING.with(progress);
   }
 
   private static List<Member> members(String... names) {

@@ -106,7 +106,7 @@ class DeleteBesideExpiryTest {
     }
 
     assertThat(ann.siblings().size()).isEqualTo(2);
-    assertThat(ann.siblings().seen().withoutMarks().size()).isEqualTo(2);
+    assertThat(ann.siblings().seen().withoutRequests().size()).isEqualTo(2);
     assertThat(ann.siblings().state().pendingRemoves()).isZero();
     assertThat(ann.at(300, adding("c", 0)).siblings().size()).isOne();
   }

@@ -107,7 +107,7 @@ class ExpiringStateTest {
   @Test
   void recordStaysSmallWhenAKeyExpiresAgainAndAgain() {
     for (int second = 2; second < 200; second += 2) ann.at(second, adding("a", 1));
-    assertThat(ann.siblings().seen().withoutMarks().size()).isOne();
+    assertThat(ann.siblings().seen().withoutRequests().size()).isOne();
     for (int second = 200; second < 400; second += 4)
       ann.at(second, adding("a", 2)).deleteAt(second + 1).at(second + 2, adding("b", 1));
 

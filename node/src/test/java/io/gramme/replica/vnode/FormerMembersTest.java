@@ -9,9 +9,9 @@ import io.gramme.core.model.Key;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMark;
-import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.platform.stats.NodeStats;
 import io.gramme.repair.ReplyTo;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol;
@@ -35,9 +35,9 @@ class FormerMembersTest {
   private static final Ring BEFORE =
       Ring.of(RingVersion.first(List.of(Member.of(ANN), STAYING.get(0), STAYING.get(1)), 4, 3));
   private static final Ring PENDING =
-      Ring.of(BEFORE.version().next(BOB, 1, STAYING, BEFORE.marks()));
-  private static final Ring JOINT = marked(TransferMark.READY);
-  private static final Ring SETTLED = marked(TransferMark.COMPLETE);
+      Ring.of(BEFORE.version().next(BOB, 1, STAYING, BEFORE.progress()));
+  private static final Ring JOINT = progressed(TransferProgress.READY);
+  private static final Ring SETTLED = progressed(TransferProgress.COMPLETE);
   private static final ReplyTo<Reply> NOBODY = new ReplyTo<>(reply -> {});
 
   private final Fences fences = new Fences();
@@ -78,7 +78,8 @@ class FormerMembersTest {
   @Test
   void confirmsLastFenceOfLeavingNodeOnlyWithoutHints() {
     var fence = new TransferProtocol.Fence(1, 0, JOINT.stamp(0), 1, NOBODY);
-    fences.adopt(PENDING.with(PENDING.marks().with(0, PENDING.owner(0), TransferMark.READY)));
+    fences.adopt(
+        PENDING.with(PENDING.progress().with(0, PENDING.owner(0), TransferProgress.READY)));
     assertThat(guard(ANN).refusal(fence)).as("while other partitions are pending").isEmpty();
 
     fences.adopt(JOINT);
@@ -120,10 +121,10 @@ class FormerMembersTest {
     return new CommandGuard(TestNodes.of(node, () -> 0, 0, new NodeStats(0)), fences);
   }
 
-  private static Ring marked(TransferMark mark) {
-    TransferMarks marks = PENDING.marks();
+  private static Ring progressed(TransferProgress reached) {
+    RingProgress progress = PENDING.progress();
     for (int p = 0; p < PENDING.partitions(); p++)
-      for (NodeId node : PENDING.gaining(p)) marks = marks.with(p, node, mark);
-    return PENDING.with(marks);
+      for (NodeId node : PENDING.gaining(p)) progress = progress.with(p, node, reached);
+    return PENDING.with(progress);
   }
 }

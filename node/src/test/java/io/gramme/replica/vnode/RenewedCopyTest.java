@@ -53,12 +53,12 @@ class RenewedCopyTest {
         .containsExactly(SESSION.expiring(new Expiry.At(RENEWED_END)));
   }
 
-  /** Earlier versions select the winner by time and dot alone, and write no marks. */
+  /** Earlier versions select the winner by time and dot alone, and write no request entries. */
   @Test
   void resultSupersedesACopyOfAnEarlierVersion() {
     run(LOGIN.repeated(), SESSION);
-    Version marked = late.siblings().versions().get(0);
-    Version copy = new Version(marked.dot(), marked.time(), VersionVector.EMPTY, SESSION);
+    Version withRequest = late.siblings().versions().get(0);
+    Version copy = new Version(withRequest.dot(), withRequest.time(), VersionVector.EMPTY, SESSION);
 
     renewing.receive(Siblings.of(copy));
 

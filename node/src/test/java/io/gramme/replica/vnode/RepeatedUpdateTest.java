@@ -151,7 +151,7 @@ class RepeatedUpdateTest {
   }
 
   @Test
-  void refusesRepeatWhenItsMarkMayBeDroppedAndRemoveFollowed() {
+  void refusesRepeatWhenItsRequestEntryMayBeDroppedAndRemoveFollowed() {
     running.run(first, add("x"));
     running.run(request(), running.context(), remove("x"));
     for (int i = 0; i < 200; i++) running.run(request(), add("y"));
@@ -160,7 +160,7 @@ class RepeatedUpdateTest {
   }
 
   @Test
-  void createsNoVersionForFirstCopyWhenMarkOfRepeatIsDroppedAndRemoveFollowed() {
+  void createsNoVersionForFirstCopyWhenRequestEntryOfRepeatIsDroppedAndRemoveFollowed() {
     running.run(first.repeated(), add("x"));
     running.run(request(), running.context(), remove("x"));
     nowMillis += 86_400_000;
@@ -171,7 +171,7 @@ class RepeatedUpdateTest {
   }
 
   @Test
-  void refusesResentSaveWithIncrementWhenItsMarkMayBeDropped() {
+  void refusesResentSaveWithIncrementWhenItsRequestEntryMayBeDropped() {
     Field visits = Field.parse(Blob.utf8("visits_counter")).orElseThrow();
     var update =
         new Operation.UpdateMap(

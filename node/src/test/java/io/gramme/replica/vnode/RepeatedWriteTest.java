@@ -170,23 +170,25 @@ class RepeatedWriteTest {
   }
 
   @Test
-  void addsNoMarksWithLastWriteWins() {
+  void addsNoRequestEntriesWithLastWriteWins() {
     repeatOld(LAST_WRITE_WINS);
     running.run(request(), running.context(), NEW);
     assertThat(running.context().size()).isEqualTo(1);
   }
 
   @Test
-  void refusesRepeatWhenMarkOfFirstCopyIsDropped() {
+  void refusesRepeatWhenRequestEntryOfFirstCopyIsDropped() {
     begin(KEEP_SIBLINGS);
     running.run(first, OLD);
     overwrite(40, this::request);
     assertThat(running.run(first.repeated(), OLD)).isEqualTo(TOO_LATE);
   }
 
-  /** The requests that have displaced the mark count as repeated once their twins arrive. */
+  /**
+   * The requests that have displaced the request entry count as repeated once their twins arrive.
+   */
   @Test
-  void refusesRepeatWhenLaterRequestsWereRepeatedAfterMarkWasDropped() {
+  void refusesRepeatWhenLaterRequestsWereRepeatedAfterRequestEntryWasDropped() {
     begin(KEEP_SIBLINGS);
     running.run(first, OLD);
     overwrite(30, this::request);
@@ -199,7 +201,7 @@ class RepeatedWriteTest {
 
   @ParameterizedTest
   @CsvSource({"70, 0", "20, 86400000"})
-  void createsNoVersionForAnyCopyWhenMarkOfRepeatIsDropped(int repeats, long afterMillis) {
+  void createsNoVersionForAnyCopyWhenRequestEntryOfRepeatIsDropped(int repeats, long afterMillis) {
     repeatOld(KEEP_SIBLINGS);
     nowMillis += afterMillis;
     overwrite(repeats, () -> request().repeated());
@@ -217,7 +219,7 @@ class RepeatedWriteTest {
   }
 
   @Test
-  void acceptsLateRepeatWhenMarksNameAllWrites() {
+  void acceptsLateRepeatWhenRequestEntriesNameAllWrites() {
     begin(KEEP_SIBLINGS);
     for (int i = 0; i < 40; i++) running.run(request(), NEW);
     running.run(first.repeated(), OLD);
@@ -225,7 +227,7 @@ class RepeatedWriteTest {
   }
 
   @Test
-  void acceptsLateRepeatWhoseClientHasReadAllWritesWithoutMark() {
+  void acceptsLateRepeatWhoseClientHasReadAllWritesWithoutRequestEntry() {
     begin(KEEP_SIBLINGS);
     overwrite(10, this::request);
     VersionVector read = running.context();
@@ -236,7 +238,7 @@ class RepeatedWriteTest {
   }
 
   @Test
-  void acceptsLateRepeatWhenWritesWithoutMarkAreEarlier() {
+  void acceptsLateRepeatWhenWritesWithoutRequestEntryAreEarlier() {
     begin(KEEP_SIBLINGS);
     paused.run(first, NEW);
     running.exchange(paused);

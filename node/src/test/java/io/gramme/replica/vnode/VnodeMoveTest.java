@@ -20,9 +20,9 @@ import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Value;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMark;
-import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.MatchingSynced;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.SyncMatching;
 import io.gramme.replica.vnode.protocol.TransferProtocol.CleanUpRecords;
@@ -127,7 +127,7 @@ class VnodeMoveTest {
     var confirm = new SyncMatching(1, 7, List.of(), NOW, replies.getRef());
     fences.adopt(Ring.of(alone));
     assertThat(answerTo(confirm)).isEqualTo(new MatchingSynced(1, ANN, List.of()));
-    fences.adopt(Ring.of(alone.next(ANN, 1, two, TransferMarks.none(alone.id()))));
+    fences.adopt(Ring.of(alone.next(ANN, 1, two, RingProgress.none(alone.id()))));
     assertThat(answerTo(confirm)).isEqualTo(new Refused(1, ANN, Reason.RING_CHANGED));
   }
 
@@ -137,7 +137,7 @@ class VnodeMoveTest {
     NodeId bob = new NodeId("bob");
     RingVersion alone = RingVersion.first(List.of(Member.of(ANN)), 8, 3);
     Ring leaving =
-        Ring.of(alone.next(ANN, 1, List.of(Member.of(bob)), TransferMarks.none(alone.id())));
+        Ring.of(alone.next(ANN, 1, List.of(Member.of(bob)), RingProgress.none(alone.id())));
     var hint =
         new Merge(
             1,
@@ -151,8 +151,8 @@ class VnodeMoveTest {
             replies.getRef());
     fences.adopt(leaving);
     assertThat(answerTo(hint)).isEqualTo(new Stored(1, ANN));
-    for (TransferMark mark : List.of(TransferMark.READY, TransferMark.COMPLETE)) {
-      fences.adopt(leaving.with(leaving.marks().with(7, bob, mark)));
+    for (TransferProgress reached : List.of(TransferProgress.READY, TransferProgress.COMPLETE)) {
+      fences.adopt(leaving.with(leaving.progress().with(7, bob, reached)));
       assertThat(answerTo(hint)).isEqualTo(new Refused(1, ANN, Reason.RING_CHANGED));
     }
   }

@@ -151,7 +151,7 @@ class VoterLossTest extends VoterFixture {
     assertThat(read()).isEqualTo(VOTE);
   }
 
-  /** Closes the directory without its clean mark, and returns the newest log. */
+  /** Closes the directory without its clean flag, and returns the newest log. */
   private Path crash() throws IOException {
     byte[] running = Files.readAllBytes(root.resolve("identity"));
     directory.close();

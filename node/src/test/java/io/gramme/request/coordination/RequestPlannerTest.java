@@ -17,9 +17,9 @@ import io.gramme.core.quorum.Requirement;
 import io.gramme.core.quorum.Tally.Group;
 import io.gramme.core.quorum.Tally.Need;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMark;
-import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.request.coordination.ReadOptions.Flag;
 import io.gramme.request.coordination.WriteOptions.SyncOnWrite;
 import java.time.Duration;
@@ -226,7 +226,7 @@ class RequestPlannerTest {
 
   @Test
   void requiresOldAndNewReplicasWhenPartitionIsJoint() {
-    Ring joint = marked(moving(), TransferMark.READY);
+    Ring joint = progressed(moving(), TransferProgress.READY);
     int partition = joint.partitionOf(CART);
     WritePlan plan = write(joint, Map.of(), WRITE);
     assertThat(plan.replicas().learners()).isEmpty();
@@ -242,7 +242,7 @@ class RequestPlannerTest {
 
   @Test
   void usesNewReplicasOnlyWhenSettled() {
-    Ring settled = marked(moving(), TransferMark.COMPLETE);
+    Ring settled = progressed(moving(), TransferProgress.COMPLETE);
     int partition = settled.partitionOf(CART);
     WritePlan plan = write(settled, Map.of(), WRITE);
     assertThat(plan.primaries()).isEqualTo(settled.targetList(partition).subList(0, 3));
@@ -250,16 +250,18 @@ class RequestPlannerTest {
     assertThat(plan.replicas().learners()).isEmpty();
     assertThat(plan.replicas().stamp())
         .isGreaterThan(
-            write(marked(moving(), TransferMark.READY), Map.of(), WRITE).replicas().stamp());
+            write(progressed(moving(), TransferProgress.READY), Map.of(), WRITE)
+                .replicas()
+                .stamp());
   }
 
   /** The partition moves only for keys with more replicas. */
   @Test
   void usesOneGroupWhenNoReplicaOfKeyMoves() {
-    Ring joint = marked(moving(), TransferMark.READY);
+    Ring joint = progressed(moving(), TransferProgress.READY);
     WritePlan plan = write(joint, Map.of("n_val", 6), WRITE);
     assertThat(plan.replicas().groups()).isNotEqualTo(Group.ofAll(6));
-    Ring same = marked(moved("ann", "bob", "cat"), TransferMark.READY);
+    Ring same = progressed(moved("ann", "bob", "cat"), TransferProgress.READY);
     ReplicaSet all = ReplicaSet.of(same, same.partitionOf(CART), 3);
     assertThat(all.groups()).isEqualTo(Group.ofAll(3));
   }
@@ -273,7 +275,7 @@ class RequestPlannerTest {
             Quorum.ALL, Quorum.DEFAULT, Quorum.DEFAULT, Flag.DEFAULT, Flag.DEFAULT, SECOND);
     assertThat(read(growing, Map.of(), all).needs()).containsExactly(new Need(Requirement.R, 1));
     assertThat(read(growing, Map.of(), READ).replicas().learners()).hasSize(2);
-    Ring joint = marked(growing, TransferMark.READY);
+    Ring joint = progressed(growing, TransferProgress.READY);
     assertThat(read(joint, Map.of(), all).needs()).containsExactly(new Need(Requirement.R, 3));
     assertThat(read(joint, Map.of(), READ).replicas().groups()).hasSize(2);
   }
@@ -308,15 +310,15 @@ class RequestPlannerTest {
 
   private static Ring next(Ring ring, String... ids) {
     return Ring.of(
-        ring.version().next(new NodeId("ann"), 1, members(ids), TransferMarks.none(ring.id())));
+        ring.version().next(new NodeId("ann"), 1, members(ids), RingProgress.none(ring.id())));
   }
 
-  private static Ring marked(Ring ring, TransferMark mark) {
-    TransferMarks marks = ring.marks();
+  private static Ring progressed(Ring ring, TransferProgress reached) {
+    RingProgress progress = ring.progress();
     for (int p = 0; p < ring.partitions(); p++) {
-      for (NodeId node : ring.gaining(p)) marks = marks.with(p, node, mark);
+      for (NodeId node : ring.gaining(p)) progress = progress.with(p, node, reached);
     }
-    return ring.with(marks);
+    return ring.with(progress);
   }
 
   private static ReadPlan read(Ring ring, Map<String, Object> bucket, ReadOptions options) {

@@ -9,8 +9,8 @@ import static io.gramme.service.feed.FollowedRing.keysOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.core.model.Member;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMarks;
 import io.gramme.service.feed.Feeds.Gone;
 import io.gramme.service.feed.Feeds.Outcome;
 import io.gramme.service.feed.Feeds.Page;
@@ -175,7 +175,7 @@ class FeedProgressTest {
     ring.change(ANN, BOB, CAT);
     Cursor after = ring.page(before).cursor();
     List<Member> three = ring.current().members();
-    ring.history.set(2, four.next(ANN, 1, three, TransferMarks.none(four.id())));
+    ring.history.set(2, four.next(ANN, 1, three, RingProgress.none(four.id())));
     ring.log(DAN).add("d", 1);
     assertThat(keysOf(ring.page(before))).containsExactly("d");
     assertThat(ring.page(after).changes()).isEmpty();

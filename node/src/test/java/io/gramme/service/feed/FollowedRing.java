@@ -19,8 +19,8 @@ import io.gramme.core.model.Value;
 import io.gramme.core.quorum.Requirement;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMarks;
 import io.gramme.replica.changes.ChangeProtocol.ChangesRead;
 import io.gramme.replica.changes.ChangeProtocol.ChangesRefused;
 import io.gramme.replica.changes.ChangeProtocol.Reason;
@@ -136,7 +136,7 @@ final class FollowedRing implements FeedEffect.Shell {
   /** Commits a version whose partitions settle at once. */
   void change(NodeId... nodes) {
     List<Member> members = Stream.of(nodes).map(Member::of).toList();
-    history.add(current().next(ANN, 1, members, TransferMarks.none(current().id())).withoutMoves());
+    history.add(current().next(ANN, 1, members, RingProgress.none(current().id())).withoutMoves());
   }
 
   Log log(NodeId node) {

@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMark;
-import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.core.ring.plan.Change;
 import java.util.List;
 import java.util.stream.Stream;
@@ -29,14 +29,15 @@ class RingLinesTest {
   }
 
   private static Ring changed(Ring before, NodeId... ids) {
-    return Ring.of(before.version().next(ANN, COMMITTED, members(ids), before.marks()));
+    return Ring.of(before.version().next(ANN, COMMITTED, members(ids), before.progress()));
   }
 
   private static Ring settled(Ring moving) {
-    TransferMarks marks = moving.marks();
+    RingProgress progress = moving.progress();
     for (int p = 0; p < moving.partitions(); p++)
-      for (NodeId node : moving.gaining(p)) marks = marks.with(p, node, TransferMark.COMPLETE);
-    return moving.with(marks);
+      for (NodeId node : moving.gaining(p))
+        progress = progress.with(p, node, TransferProgress.COMPLETE);
+    return moving.with(progress);
   }
 
   private List<String> lines(Ring now, Change... staged) {

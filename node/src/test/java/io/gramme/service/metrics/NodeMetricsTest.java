@@ -135,7 +135,7 @@ class NodeMetricsTest {
   void countsLeavingMemberButNoStrangerAsMemberAndAsReachable() {
     NodeId stranger = new NodeId("cat");
     RingVersion both = RingVersion.first(List.of(Member.of(ANN), Member.of(BOB)), 16, 3);
-    view.publishRing(Ring.of(both.next(ANN, 1, List.of(Member.of(ANN)), Ring.of(both).marks())));
+    view.publishRing(Ring.of(both.next(ANN, 1, List.of(Member.of(ANN)), Ring.of(both).progress())));
     view.publishPeers(new Peers(Map.of(stranger, new Peers.Peer(stranger, "", true))));
     assertThat(value(Metric.RING_MEMBERS)).isEqualTo(2);
     assertThat(value(Metric.PEERS_REACHABLE)).isZero();

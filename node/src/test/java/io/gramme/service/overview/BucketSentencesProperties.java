@@ -16,9 +16,9 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Value;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMark;
-import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.documents.overview.ClusterOverview;
 import io.gramme.documents.overview.Problem;
 import io.gramme.request.coordination.ReadOptions;
@@ -124,12 +124,12 @@ class BucketSentencesProperties {
     if (random.nextInt(3) > 0) return Ring.of(first);
     if (members.size() > 1 && random.nextBoolean()) members.remove(0);
     members.add(new Member(new NodeId("new"), 100, "z0"));
-    Ring ring = Ring.of(first.next(new NodeId("new"), 1, members, TransferMarks.none(first.id())));
-    TransferMarks marks = ring.marks();
+    Ring ring = Ring.of(first.next(new NodeId("new"), 1, members, RingProgress.none(first.id())));
+    RingProgress progress = ring.progress();
     for (int partition = 0; partition < ring.partitions(); partition += 2)
       for (NodeId node : ring.receivers(partition))
-        marks = marks.with(partition, node, TransferMark.READY);
-    return ring.with(marks);
+        progress = progress.with(partition, node, TransferProgress.READY);
+    return ring.with(progress);
   }
 
   private static Map<String, Object> properties(Random random) {

@@ -8,9 +8,9 @@ import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.NewMembership;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMark;
-import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.core.ring.plan.PlanProblem;
 import io.gramme.documents.overview.Problem;
 import io.gramme.documents.overview.Problem.Severity;
@@ -125,12 +125,12 @@ class BucketSentencesTest {
     NodeId eve = new NodeId("eve");
     List<Member> next = new ArrayList<>(first.members());
     next.set(2, Member.of(eve));
-    Ring ring = Ring.of(first.next(eve, 1, next, TransferMarks.none(first.id())));
-    TransferMarks marks = ring.marks();
+    Ring ring = Ring.of(first.next(eve, 1, next, RingProgress.none(first.id())));
+    RingProgress progress = ring.progress();
     for (int partition = 0; partition < ring.partitions(); partition += 2)
       for (NodeId node : ring.receivers(partition))
-        marks = marks.with(partition, node, TransferMark.READY);
-    Overviews moving = new Overviews(ring.with(marks));
+        progress = progress.with(partition, node, TransferProgress.READY);
+    Overviews moving = new Overviews(ring.with(progress));
     moving.with(bucket("logs"), Map.of("n_val", 5, "w", 1, "dw", 1, "sync_on_write", "one"));
     assertThat(moving.withFullDisk("cat").headline()).doesNotContain("bucket logs");
   }
@@ -281,7 +281,7 @@ class BucketSentencesTest {
     RingVersion now = three.ring.version();
     List<Member> others = now.members().stream().filter(each -> !each.id().equals(CAT)).toList();
     RingVersion target =
-        now.next(CAT, 1, new NewMembership(others, removed, Map.of()), three.ring.marks());
+        now.next(CAT, 1, new NewMembership(others, removed, Map.of()), three.ring.progress());
     return new BucketRisks(
             three.ring, target, BucketQuorums.in(three.catalog).whileFilling(List.of(raised)))
         .problems().stream().map(PlanProblem::message).toList();

@@ -10,8 +10,8 @@ import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMarks;
 import io.gramme.documents.Documents;
 import io.gramme.documents.overview.ClusterOverview;
 import io.gramme.documents.overview.MemberReport;
@@ -55,7 +55,7 @@ class GoldenOverviewTest {
   @Test
   void workInProgressHasEstimateOrNull() {
     List<Member> four = members("ann", "bob", "cat", "dan");
-    Ring moving = Ring.of(FIRST.next(ANN, NOW - 90_000, four, TransferMarks.none(FIRST.id())));
+    Ring moving = Ring.of(FIRST.next(ANN, NOW - 90_000, four, RingProgress.none(FIRST.id())));
     MemberReply late = reply("cat", "0.2.0", true, Optional.of(MemberReport.NONE));
     expect(
         "working",

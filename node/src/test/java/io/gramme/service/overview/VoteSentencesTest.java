@@ -9,9 +9,9 @@ import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.NewMembership;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMark;
-import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.core.ring.plan.PlanProblem;
 import io.gramme.documents.overview.Problem;
 import io.gramme.documents.overview.Problem.Severity;
@@ -116,10 +116,12 @@ class VoteSentencesTest {
   void pausedTransfersAffectClientsWhenNewReplicasAreTheMajority() {
     RingVersion first = three.ring.version();
     Ring pending =
-        Ring.of(first.next(new NodeId("ann"), 1, members("ann", "dan", "eve"), three.ring.marks()));
-    TransferMarks marks = pending.marks();
-    for (NodeId node : pending.gaining(0)) marks = marks.with(0, node, TransferMark.READY);
-    Overviews joint = voting(new Overviews(pending.with(marks)));
+        Ring.of(
+            first.next(new NodeId("ann"), 1, members("ann", "dan", "eve"), three.ring.progress()));
+    RingProgress progress = pending.progress();
+    for (NodeId node : pending.gaining(0))
+      progress = progress.with(0, node, TransferProgress.READY);
+    Overviews joint = voting(new Overviews(pending.with(progress)));
     for (String node : List.of("dan", "eve"))
       joint.withoutVote(node, List.of(0)).reporting(node, "transfers", Map.of("paused", true));
     assertThat(joint.problem(ENROLLING).severity()).isEqualTo(Severity.CRITICAL);
@@ -132,7 +134,7 @@ class VoteSentencesTest {
     NodeId ann = new NodeId("ann");
     Set<NodeId> removed = Set.of(new NodeId("bob"), new NodeId("cat"));
     var membership = new NewMembership(members("ann", "dan", "eve"), removed, Map.of());
-    RingVersion next = three.ring.version().next(ann, 1, membership, three.ring.marks());
+    RingVersion next = three.ring.version().next(ann, 1, membership, three.ring.progress());
     Problem problem = voting(new Overviews(Ring.of(next))).problem("majority_removed");
     assertThat(problem.effect()).startsWith("Reads fail for all keys in bucket type names");
   }
@@ -150,7 +152,8 @@ class VoteSentencesTest {
 
   private static String risks(Overviews overviews, String... remaining) {
     Ring now = overviews.ring;
-    RingVersion target = now.version().next(new NodeId("ann"), 1, members(remaining), now.marks());
+    RingVersion target =
+        now.version().next(new NodeId("ann"), 1, members(remaining), now.progress());
     return new BucketRisks(now, target, BucketQuorums.in(overviews.catalog))
         .problems().stream().map(PlanProblem::risk).collect(Collectors.joining());
   }

@@ -17,9 +17,9 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Value;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMark;
-import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.platform.stats.NodeStats;
 import io.gramme.replica.vnode.CommandGuard;
 import io.gramme.replica.vnode.Fences;
@@ -147,13 +147,12 @@ final class QueriedRing implements QueryEffect.Shell {
   /** A ring whose moving partitions are all in the joint stage. */
   static Ring joint(int before, int after, int partitions) {
     RingVersion first = RingVersion.first(members(before), partitions, 3);
-    Ring ring =
-        Ring.of(first.next(NODES.get(0), 1, members(after), TransferMarks.none(first.id())));
-    TransferMarks marks = ring.marks();
+    Ring ring = Ring.of(first.next(NODES.get(0), 1, members(after), RingProgress.none(first.id())));
+    RingProgress progress = ring.progress();
     for (int partition = 0; partition < partitions; partition++)
       for (NodeId node : ring.gaining(partition))
-        marks = marks.with(partition, node, TransferMark.READY);
-    return ring.with(marks);
+        progress = progress.with(partition, node, TransferProgress.READY);
+    return ring.with(progress);
   }
 
   private static List<Member> members(int count) {

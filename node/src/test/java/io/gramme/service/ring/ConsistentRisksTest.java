@@ -41,7 +41,7 @@ class ConsistentRisksTest {
       reports.put(
           node,
           new PlanInputs.Report(
-              ring.id(), ring.version().epoch(), ring.marks(), new TreeMap<>(), Long.MAX_VALUE));
+              ring.id(), ring.version().epoch(), ring.progress(), new TreeMap<>(), Long.MAX_VALUE));
     return MembershipPlan.of(ring, List.of(changes), new PlanInputs(reports, 0));
   }
 

@@ -321,7 +321,8 @@ class RingAdminServiceTest {
   private static MembershipPlan planOfJoin(Ring ring, NodeDescriptor... answering) {
     var reports = new TreeMap<NodeId, PlanInputs.Report>();
     for (NodeDescriptor node : answering)
-      reports.put(node.id(), new PlanInputs.Report(ring.id(), 1, ring.marks(), new TreeMap<>(), 1));
+      reports.put(
+          node.id(), new PlanInputs.Report(ring.id(), 1, ring.progress(), new TreeMap<>(), 1));
     return MembershipPlan.of(
         ring, List.of(new Change.Join(BOB.member())), new PlanInputs(reports, 0));
   }

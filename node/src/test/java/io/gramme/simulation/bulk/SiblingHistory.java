@@ -115,7 +115,7 @@ final class SiblingHistory {
   /** A coordinator has run a write with last-write-wins. */
   void onCreated(Siblings before, Siblings after) {
     if (!isExact || before.seen().covers(after.seen())) return;
-    if (after.size() > 1 || !after.seen().covers(before.seen().withoutMarks()))
+    if (after.size() > 1 || !after.seen().covers(before.seen().withoutRequests()))
       throw broken("I7: a write does not supersede the versions of its coordinator");
     if (sent.isEmpty() && before.size() > 1)
       world.count(BulkEvent.SIBLINGS_REPLACED_BY_BLIND_WRITES, before.size());

@@ -76,7 +76,7 @@ record ReplicaChecks(World world, Map<Key, MapHistory> maps) implements Observer
       if (!version
           .past()
           .join(after.siblings().deletes().seen())
-          .covers(before.siblings().seen().withoutMarks()))
+          .covers(before.siblings().seen().withoutRequests()))
         world.count(ExpiryEvent.UPDATES_AFTER_EXPIRY, 1);
     }
     check(at, key, after.siblings(), before.siblings().seen());

@@ -162,7 +162,7 @@ final class MessageSizes implements AutoCloseable {
     List<Integer> parts =
         List.of(
             delta.versions().isEmpty() ? 0 : System.identityHashCode(delta.versions().get(0)),
-            delta.marks().isEmpty() ? 0 : System.identityHashCode(delta.marks()),
+            delta.progress().isEmpty() ? 0 : System.identityHashCode(delta.progress()),
             delta.addresses().entries().isEmpty() ? 0 : System.identityHashCode(delta.addresses()),
             delta.staged().changes().isEmpty() ? 0 : System.identityHashCode(delta.staged()));
     return gossipBytes.computeIfAbsent(

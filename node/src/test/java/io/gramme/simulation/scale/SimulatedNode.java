@@ -16,7 +16,7 @@ import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.RingIdentity;
-import io.gramme.core.ring.TransferMark;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.repair.transfer.SimulatedTransfers;
 import io.gramme.simulation.Timeline;
 import io.gramme.simulation.scale.Traffic.Kind;
@@ -354,8 +354,8 @@ final class SimulatedNode implements SimulatedRingNode.Network, SimulatedTransfe
   }
 
   @Override
-  public void publish(RingId of, int partition, TransferMark mark) {
-    ring.publish(of, partition, mark);
+  public void publish(RingId of, int partition, TransferProgress reached) {
+    ring.publish(of, partition, reached);
     checkRing();
   }
 

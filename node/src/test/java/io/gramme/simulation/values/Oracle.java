@@ -6,7 +6,7 @@ import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Durability;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
-import io.gramme.core.ring.TransferMark;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.request.coordination.WritePlan;
 import io.gramme.simulation.DiskFaults;
@@ -148,7 +148,7 @@ final class Oracle {
   private Events safe(KeyHistory history, Machine loser, Ring ring) {
     Item item = history.item();
     int count = cluster.replicaCount(item);
-    boolean hasReceived = ring.marks().has(item.partition(), loser.id, TransferMark.READY);
+    boolean hasReceived = ring.progress().has(item.partition(), loser.id, TransferProgress.READY);
     List<NodeId> replicas =
         hasReceived
             ? ring.targetList(item.partition()).stream().limit(count).toList()

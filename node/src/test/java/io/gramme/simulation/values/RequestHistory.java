@@ -21,8 +21,8 @@ import java.util.Map;
  */
 final class RequestHistory {
 
-  /** Limit "Displaced marks". */
-  private static final int MARKS_OF_VALUE = 32;
+  /** Limit "Displaced request entries". */
+  private static final int REQUEST_ENTRIES_OF_VALUE = 32;
 
   private record Copy(ClientRequest request, Version version) {}
 
@@ -168,7 +168,7 @@ final class RequestHistory {
     Events counted = Events.NONE;
     for (int number : shown.toArray()) {
       ClientRequest request = ofVersion(number);
-      if (gone.contains(request.number()) && !mayHaveLostMark(number, replaced))
+      if (gone.contains(request.number()) && !mayHaveLostEntry(number, replaced))
         throw broken(holder + " shows " + request + ", which a later one has seen and replaced");
       if (counted.contains(request.number())) throw broken(holder + " shows " + request + " twice");
       counted = counted.and(request.number());
@@ -176,9 +176,10 @@ final class RequestHistory {
   }
 
   /**
-   * Whether one client has replaced another copy, and so many later writes that its mark is gone.
+   * Whether one client has replaced another copy, and so many later writes that its request entry
+   * is gone.
    */
-  private boolean mayHaveLostMark(int shown, Events replaced) {
+  private boolean mayHaveLostEntry(int shown, Events replaced) {
     Copy twin = copies.get(shown);
     return !replaced.contains(shown)
         && copies.stream()
@@ -187,7 +188,10 @@ final class RequestHistory {
                 it ->
                     it.seen().contains(twin.request().number())
                         && !it.seenVersions().contains(shown))
-            .anyMatch(it -> countSince(it.seenVersions(), twin.version().time()) > MARKS_OF_VALUE);
+            .anyMatch(
+                it ->
+                    countSince(it.seenVersions(), twin.version().time())
+                        > REQUEST_ENTRIES_OF_VALUE);
   }
 
   private long countSince(Events versions, HybridTime time) {

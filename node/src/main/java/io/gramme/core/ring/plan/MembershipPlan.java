@@ -71,7 +71,7 @@ public record MembershipPlan(
    */
   public static MembershipPlan of(Ring current, List<Change> staged, PlanInputs inputs) {
     RingVersion version = current.version();
-    Ring now = current.with(inputs.known(current.marks()));
+    Ring now = current.with(inputs.known(current.progress()));
     MembershipBuilder builder = new MembershipBuilder(now, inputs.reachable());
     for (Change change : staged) change.accept(builder);
     List<PlanProblem> problems = new ArrayList<>(builder.problems());
@@ -83,7 +83,7 @@ public record MembershipPlan(
                 version.author(),
                 version.time(),
                 builder.newMembership(),
-                now.marks(),
+                now.progress(),
                 inputs.fencedReplicas())
             : version;
     Set<NodeId> lost = new TreeSet<>(target.removed());

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 /**
  * Checks a plan for problems that an operator can override.
  *
- * @param now the current ring, with the transfer marks that all answering nodes have received
+ * @param now the current ring, with the transfer progress that all answering nodes have received
  * @param target the next version
  * @param lost the nodes that this change or an unfinished one removes without a transfer
  * @param movement the data that would move
@@ -128,7 +128,7 @@ record PlanChecks(
         .forEach(
             (node, report) -> {
               boolean isSameRing = report.ring().equals(now.id());
-              if (isSameRing && !unsettled(now.with(report.marks())).equals(movingPartitions))
+              if (isSameRing && !unsettled(now.with(report.progress())).equals(movingPartitions))
                 outdated.add(node);
             });
     if (!outdated.isEmpty())

@@ -2,7 +2,7 @@ package io.gramme.core.ring.plan;
 
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.RingId;
-import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.RingProgress;
 import java.util.Collections;
 import java.util.Set;
 import java.util.SortedMap;
@@ -27,7 +27,7 @@ public record PlanInputs(
    *
    * @param ring the version that the node uses; {@link RingId#NONE} if it has none
    * @param epoch of that version; 0 if there is none
-   * @param marks the transfer marks that the node has received
+   * @param progress the transfer progress that the node has received
    * @param storedBytes the stored bytes of each partition
    * @param freeBytes the space that it can fill before it rejects writes; {@link Long#MAX_VALUE} if
    *     unknown
@@ -35,7 +35,7 @@ public record PlanInputs(
   public record Report(
       RingId ring,
       long epoch,
-      TransferMarks marks,
+      RingProgress progress,
       SortedMap<Integer, Long> storedBytes,
       long freeBytes) {
 
@@ -73,10 +73,10 @@ public record PlanInputs(
     return reports.containsKey(node) ? reports.get(node).freeBytes() : Long.MAX_VALUE;
   }
 
-  /** The union of this node's transfer marks and all reported ones. */
-  TransferMarks known(TransferMarks own) {
-    TransferMarks all = own;
-    for (Report report : reports.values()) all = all.merge(report.marks());
+  /** The union of this node's transfer progress and all that was reported. */
+  RingProgress known(RingProgress own) {
+    RingProgress all = own;
+    for (Report report : reports.values()) all = all.merge(report.progress());
     return all;
   }
 

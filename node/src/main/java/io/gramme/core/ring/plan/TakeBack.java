@@ -5,7 +5,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingVersion;
 import io.gramme.core.ring.Stage;
-import io.gramme.core.ring.TransferMark;
+import io.gramme.core.ring.TransferProgress;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -16,9 +16,9 @@ import java.util.stream.IntStream;
  * A plan that relieves the node for which all unfinished transfers wait. It needs no force.
  *
  * <p>A plan moves each unsettled partition from its old replicas. That loses writes only if the
- * partition settles after all. But none settles without a mark of this node, and the node sets no
- * mark once it has the next version. It therefore stores that version first, unless it is {@link
- * #isOutdated}.
+ * partition settles after all. But none settles without progress of this node, and the node
+ * publishes no progress once it has the next version. It therefore stores that version first,
+ * unless it is {@link #isOutdated}.
  *
  * @param node the node that leaves, is replaced, or gets a lower capacity
  */
@@ -41,7 +41,7 @@ public record TakeBack(NodeId node) {
     return change instanceof Change.Leave || change instanceof Change.Replace;
   }
 
-  /** The nodes whose mark each unsettled partition lacks for its next stage. */
+  /** The nodes whose progress each unsettled partition lacks for its next stage. */
   private static Set<NodeId> awaitedByAll(Ring now) {
     if (now.isSettled()) return Set.of();
     Set<NodeId> awaited = new HashSet<>(now.participants());
@@ -52,10 +52,10 @@ public record TakeBack(NodeId node) {
 
   /** It omits a node that only collects keys, because {@link #isOutdated} compares positions. */
   private static List<NodeId> awaitedBy(Ring now, int partition) {
-    TransferMark next =
-        now.stage(partition) == Stage.PENDING ? TransferMark.READY : TransferMark.COMPLETE;
+    TransferProgress next =
+        now.stage(partition) == Stage.PENDING ? TransferProgress.READY : TransferProgress.COMPLETE;
     return now.gaining(partition).stream()
-        .filter(node -> !now.marks().has(partition, node, next))
+        .filter(node -> !now.progress().has(partition, node, next))
         .filter(node -> isBehind(node, now.originList(partition), now.targetList(partition)))
         .toList();
   }
@@ -68,7 +68,7 @@ public record TakeBack(NodeId node) {
   public boolean isOutdated(Ring now, RingVersion next) {
     Ring after = Ring.of(next);
     return IntStream.range(0, now.partitions())
-        .filter(p -> now.marks().has(p, node, TransferMark.COMPLETE))
+        .filter(p -> now.progress().has(p, node, TransferProgress.COMPLETE))
         .anyMatch(p -> isBehind(node, after.originList(p), now.targetList(p)));
   }
 

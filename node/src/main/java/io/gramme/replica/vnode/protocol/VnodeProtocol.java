@@ -454,7 +454,7 @@ public interface VnodeProtocol {
      * far in the future, which no stored version explains.
      */
     CONTEXT_OUTDATED,
-    /** Later writes have displaced the marks that show whether another copy has run. */
+    /** Later writes have displaced the request entries that show whether another copy has run. */
     REPEAT_TOO_LATE,
     /**
      * Only for queries and ranges: the replica may have lost data, and is not compared with the

@@ -3,7 +3,7 @@ package io.gramme.request.coordination.write;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.NodeTime;
-import io.gramme.core.causality.RequestMarks;
+import io.gramme.core.causality.RequestEntries;
 import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.model.DataTypeUpdate;
 import io.gramme.core.model.Expiry;
@@ -31,7 +31,7 @@ public record WriteIdentities(
   /**
    * The reason to reject the identity that a client has fixed. A first attempt shows a wrong clock,
    * or it has waited so long that the client may have repeated it. A later attempt must arrive
-   * while the marks and tombstones of its time exist.
+   * while the request entries and tombstones of its time exist.
    *
    * <p>The version is later than all that the client has read. A client that has read a later time
    * must use it too, or its next write would be earlier than this one.
@@ -46,7 +46,7 @@ public record WriteIdentities(
     HybridTime read = plan.seen().latestTime();
     long ageMillis = wallMillis.getAsLong() - identity.time().millis();
     boolean isWrong =
-        ageMillis > RequestMarks.SINGLE_MILLIS
+        ageMillis > RequestEntries.SINGLE_MILLIS
             || identity.isCorrectable()
                 && (Math.abs(ageMillis - queued.toMillis()) > toleranceMillis
                     || identity.time().compareTo(read) <= 0);

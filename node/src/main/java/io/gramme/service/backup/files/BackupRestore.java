@@ -12,7 +12,7 @@ import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.Ring;
 import io.gramme.service.backup.files.BackupManifest.Entry;
 import io.gramme.storage.BootId;
-import io.gramme.storage.DirectoryMarks;
+import io.gramme.storage.DirectoryFiles;
 import io.gramme.storage.FirstStart;
 import io.gramme.storage.Identity;
 import io.gramme.storage.Loss;
@@ -29,7 +29,7 @@ import io.gramme.storage.files.FileThrottle;
 import io.gramme.storage.files.OwnerOnly;
 import io.gramme.storage.files.StorageFailedException;
 import io.gramme.storage.journal.JournalCopy;
-import io.gramme.storage.journal.PartialMark;
+import io.gramme.storage.journal.PartialJournal;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -48,7 +48,7 @@ import java.util.stream.Stream;
  * <p>The restored directory has a new id and a new incarnation, so no dot is used twice. Its start
  * count exceeds all earlier ones, so peers accept it as the latest. A full repair is pending, so
  * its "not found" does not count until it was compared with its peers. Its users and bucket
- * properties may be outdated, so the journal has a {@link PartialMark}.
+ * properties may be outdated, so the journal has a {@link PartialJournal}.
  *
  * <p>Its reap mark is that of the backup, so the ring judges its age when they meet, however late
  * that is. After a restore of the whole ring, its journal has the identity of a new history.
@@ -95,9 +95,9 @@ public record BackupRestore(Path manifest, Path root, Extent extent, boolean isF
         new DurableFile(target.marker()).replace(backup.name() + "\n");
         for (Entry file : backup.files()) restoreFile(backup, repository, file, listener);
         requireUsable(backup);
-        var marks =
-            DirectoryMarks.ofStopped(root, newIdentity(backup, now, randomness), randomness);
-        marks.apply(Loss.RESTORE, DirectoryMarks.RESTORED + backup.name());
+        var files =
+            DirectoryFiles.ofStopped(root, newIdentity(backup, now, randomness), randomness);
+        files.apply(Loss.RESTORE, DirectoryFiles.RESTORED + backup.name());
         BackupJournal journal = journalOf(backup);
         keepLevels(journal);
         if (extent == Extent.WHOLE_RING) beginHistory(backup, now, randomness);
@@ -107,7 +107,7 @@ public record BackupRestore(Path manifest, Path root, Extent extent, boolean isF
         newIdentity(backup, now, randomness).writeTo(new DurableFile(hints.resolve("identity")));
         for (Path each : target.entries()) syncFolders(each);
         prepareForIdentity(root);
-        marks.writeIdentity();
+        files.writeIdentity();
         target.handOver();
         Files.delete(target.marker());
         new DurableFolder(root).sync();
@@ -143,7 +143,7 @@ public record BackupRestore(Path manifest, Path root, Extent extent, boolean isF
   }
 
   private void continueHistory(BackupManifest backup) throws IOException {
-    new PartialMark(root).setRestored();
+    new PartialJournal(root).setRestored();
     if (isForced) ReapMarkFile.create(root, ReapMark.NEW);
     else if (backup.history().isPresent())
       ReapMarkFile.create(
@@ -215,9 +215,9 @@ public record BackupRestore(Path manifest, Path root, Extent extent, boolean isF
   private static Identity newIdentity(BackupManifest backup, Instant now, LongSupplier randomness) {
     return new Identity(
         backup.origin().node(),
-        DirectoryMarks.newId(randomness),
+        DirectoryFiles.newId(randomness),
         startCount(backup, now),
-        DirectoryMarks.newId(randomness),
+        DirectoryFiles.newId(randomness),
         false,
         false,
         BootId.readFrom(BootId.LINUX));

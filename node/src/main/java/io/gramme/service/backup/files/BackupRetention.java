@@ -59,7 +59,7 @@ record BackupRetention(
    * @return the number of deleted backups
    */
   int keepCompleteRuns(int runs) throws IOException {
-    new DurableFile(markOf(latest.manifest())).replace("");
+    new DurableFile(flagOf(latest.manifest())).replace("");
     List<StoredBackup> earlier = own.stream().filter(each -> !isOfLaterRun(each)).toList();
     return keep(earlier, runs, each -> isOfCompleteRun(each.manifest()));
   }
@@ -71,7 +71,7 @@ record BackupRetention(
   }
 
   static boolean isOfCompleteRun(Path manifest) {
-    return Files.exists(markOf(manifest));
+    return Files.exists(flagOf(manifest));
   }
 
   /** The backups that do not count stay as long as an older one does. */
@@ -85,7 +85,7 @@ record BackupRetention(
       } else if (!kept.contains(each.run())) old.add(each);
     }
     for (StoredBackup each : old) {
-      Files.deleteIfExists(markOf(each.manifest()));
+      Files.deleteIfExists(flagOf(each.manifest()));
       Files.delete(each.manifest());
     }
     new DurableFolder(repository.folder()).sync();
@@ -93,7 +93,7 @@ record BackupRetention(
     return old.size();
   }
 
-  private static Path markOf(Path manifest) {
+  private static Path flagOf(Path manifest) {
     String name = manifest.getFileName().toString();
     return manifest.resolveSibling(name.replace(BackupManifest.SUFFIX, COMPLETE));
   }

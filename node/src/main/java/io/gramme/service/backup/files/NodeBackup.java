@@ -35,9 +35,9 @@ import java.util.stream.Stream;
  * Makes a backup of a running node.
  *
  * <p>First it links the files of the journal, then of the hints, then of the records, in a folder
- * beside them. In this order, no transfer mark in the journal claims records that the backup lacks.
- * Then it copies the files at a limited speed. Files that an earlier backup contains are not copied
- * again. The manifest is written last.
+ * beside them. In this order, no transfer progress in the journal claims records that the backup
+ * lacks. Then it copies the files at a limited speed. Files that an earlier backup contains are not
+ * copied again. The manifest is written last.
  *
  * @param root the path of the data directory
  * @param directory the open data directory

@@ -7,11 +7,11 @@ import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Memberships;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
 import io.gramme.core.ring.RingVersionProperties;
 import io.gramme.core.ring.Stage;
-import io.gramme.core.ring.TransferMark;
-import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.core.ring.claim.Claim;
 import io.gramme.core.ring.claim.PlacementRule;
 import io.gramme.core.ring.claim.PlacementViolation;
@@ -200,7 +200,7 @@ class MembershipPlanProperties {
     SortedMap<NodeId, Report> reports = new TreeMap<>();
     Report report =
         new Report(
-            ring.id(), ring.version().epoch(), ring.marks(), new TreeMap<>(), Long.MAX_VALUE);
+            ring.id(), ring.version().epoch(), ring.progress(), new TreeMap<>(), Long.MAX_VALUE);
     for (NodeId node : ring.participants()) reports.put(node, report);
     for (Change change : staged) {
       if (change instanceof Join join) reports.put(join.member().id(), report);
@@ -211,9 +211,9 @@ class MembershipPlanProperties {
   }
 
   private static Ring settled(Ring ring) {
-    TransferMarks all = ring.marks();
+    RingProgress all = ring.progress();
     for (int p = 0; p < ring.partitions(); p++) {
-      for (NodeId node : ring.gaining(p)) all = all.with(p, node, TransferMark.COMPLETE);
+      for (NodeId node : ring.gaining(p)) all = all.with(p, node, TransferProgress.COMPLETE);
     }
     return ring.with(all);
   }

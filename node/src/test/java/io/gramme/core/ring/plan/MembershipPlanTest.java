@@ -9,9 +9,9 @@ import io.gramme.core.ring.Memberships;
 import io.gramme.core.ring.PreviousLayouts;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMark;
-import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.core.ring.plan.Change.Capacity;
 import io.gramme.core.ring.plan.Change.ForceRemove;
 import io.gramme.core.ring.plan.Change.Join;
@@ -55,14 +55,14 @@ class MembershipPlanTest {
         if (ring.isPrimary(node, p, 3)) stored.put(p, MIB);
       }
       reports.put(
-          node, new Report(ring.id(), ring.version().epoch(), ring.marks(), stored, 1000 * MIB));
+          node, new Report(ring.id(), ring.version().epoch(), ring.progress(), stored, 1000 * MIB));
     }
     for (NodeId node : joining) reports.put(node, joiningNode(1000 * MIB));
     return new PlanInputs(reports, MIB);
   }
 
   private static Report joiningNode(long freeBytes) {
-    return new Report(RingId.NONE, 0, TransferMarks.none(RingId.NONE), new TreeMap<>(), freeBytes);
+    return new Report(RingId.NONE, 0, RingProgress.none(RingId.NONE), new TreeMap<>(), freeBytes);
   }
 
   private static PlanInputs without(PlanInputs inputs, NodeId absent) {
@@ -217,7 +217,7 @@ class MembershipPlanTest {
   @Test
   void reportsNodeWithAnotherRing() {
     RingId other = new RingId("f".repeat(32));
-    Report report = new Report(other, 7, TransferMarks.none(other), new TreeMap<>(), 1000 * MIB);
+    Report report = new Report(other, 7, RingProgress.none(other), new TreeMap<>(), 1000 * MIB);
     MembershipPlan plan = plan(with(all(RING), CAT, report), new Leave(FAY));
     assertThat(kinds(plan)).containsExactly(Kind.OTHER_RING);
     assertThat(plan.problems().get(0).message())
@@ -233,7 +233,7 @@ class MembershipPlanTest {
     Ring settled = moving.with(settled(moving));
     PlanInputs reports = all(settled);
     assertThat(kinds(MembershipPlan.of(settled, List.of(new Leave(EVE)), reports))).isEmpty();
-    // The reports of other nodes contain marks that the planning node has not received.
+    // The reports of other nodes contain progress that the planning node has not received.
     assertThat(kinds(MembershipPlan.of(moving, List.of(new Leave(EVE)), reports))).isEmpty();
     PlanInputs outdated = with(reports, BOB, all(moving).reports().get(BOB));
     assertThat(MembershipPlan.of(settled, List.of(new Leave(EVE)), outdated).problems())
@@ -286,7 +286,7 @@ class MembershipPlanTest {
 
   @Test
   void reportsNodeWithoutRoomAlsoIfItsPartitionsAreEmpty() {
-    Report empty = new Report(RING.id(), 1, RING.marks(), new TreeMap<>(), MIB);
+    Report empty = new Report(RING.id(), 1, RING.progress(), new TreeMap<>(), MIB);
     SortedMap<NodeId, Report> reports = new TreeMap<>(Map.of(GUS, joiningNode(0)));
     RING.participants().forEach(node -> reports.put(node, empty));
 
@@ -297,7 +297,7 @@ class MembershipPlanTest {
   @Test
   void acceptsLowerCapacityOfFullMemberThatGivesUpMoreThanItReceives() {
     Ring ring = Ring.of(RingVersion.first(Memberships.of("ann", "bob", "cat", "dan"), 64, 3));
-    Report full = new Report(ring.id(), 1, ring.marks(), new TreeMap<>(), 0);
+    Report full = new Report(ring.id(), 1, ring.progress(), new TreeMap<>(), 0);
     PlanInputs inputs = with(all(ring), BOB, full);
 
     MembershipPlan plan = MembershipPlan.of(ring, List.of(new Capacity(BOB, 50)), inputs);
@@ -365,13 +365,15 @@ class MembershipPlanTest {
   /** The ring after a change in which all nodes but one have done what they can. */
   private static Ring stuckAt(NodeId node, Change... staged) {
     Ring ring = Ring.of(plan(all(RING, GUS, HAL), staged).commit(ANN, 1, false));
-    TransferMarks marks = ring.marks();
+    RingProgress progress = ring.progress();
     for (int p = 0; p < ring.partitions(); p++) {
       List<NodeId> gaining = ring.gaining(p);
-      TransferMark mark = gaining.contains(node) ? TransferMark.READY : TransferMark.COMPLETE;
-      for (NodeId each : gaining) if (!each.equals(node)) marks = marks.with(p, each, mark);
+      TransferProgress reached =
+          gaining.contains(node) ? TransferProgress.READY : TransferProgress.COMPLETE;
+      for (NodeId each : gaining)
+        if (!each.equals(node)) progress = progress.with(p, each, reached);
     }
-    return ring.with(marks);
+    return ring.with(progress);
   }
 
   @Test
@@ -436,10 +438,10 @@ class MembershipPlanTest {
         .hasSizeGreaterThan(1);
   }
 
-  private static TransferMarks settled(Ring ring) {
-    TransferMarks all = ring.marks();
+  private static RingProgress settled(Ring ring) {
+    RingProgress all = ring.progress();
     for (int p = 0; p < ring.partitions(); p++) {
-      for (NodeId node : ring.gaining(p)) all = all.with(p, node, TransferMark.COMPLETE);
+      for (NodeId node : ring.gaining(p)) all = all.with(p, node, TransferProgress.COMPLETE);
     }
     return all;
   }

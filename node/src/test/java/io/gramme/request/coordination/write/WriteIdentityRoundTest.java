@@ -145,7 +145,7 @@ class WriteIdentityRoundTest {
     assertThat(refusal(sentAt(NOW - 32_001), 30_000)).containsInstanceOf(Refusal.WrongTime.class);
     assertThat(refusal(sentAt(NOW - 27_999), 30_000)).containsInstanceOf(Refusal.WrongTime.class);
     assertThat(refusal(sentAt(NOW - 60_001), 60_001))
-        .as("older than the marks")
+        .as("older than the request entries")
         .containsInstanceOf(Refusal.WrongTime.class);
   }
 

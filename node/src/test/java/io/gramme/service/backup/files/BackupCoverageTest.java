@@ -14,7 +14,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Memberships;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.core.ring.TransferMark;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.service.backup.files.BackupCoverage.Cause;
 import io.gramme.service.backup.files.BackupCoverage.Gap;
 import io.gramme.service.backup.files.BackupCoverage.Source;
@@ -321,14 +321,14 @@ class BackupCoverageTest {
   }
 
   private static Ring next(Ring ring, String... members) {
-    return Ring.of(ring.version().next(ANN, 1, Memberships.of(members), ring.marks()));
+    return Ring.of(ring.version().next(ANN, 1, Memberships.of(members), ring.progress()));
   }
 
   private static Ring settled(Ring moving) {
     Ring ring = moving;
     for (int p = 0; p < moving.partitions(); p++)
       for (NodeId node : moving.gaining(p))
-        ring = ring.with(ring.marks().with(p, node, TransferMark.COMPLETE));
+        ring = ring.with(ring.progress().with(p, node, TransferProgress.COMPLETE));
     return ring;
   }
 

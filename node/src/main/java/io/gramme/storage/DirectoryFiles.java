@@ -21,12 +21,12 @@ import org.slf4j.LoggerFactory;
  * <p>The caller orders all calls that write the identity or a repair, by the lock of this object.
  * The others can come from any thread, so the writer of the database never waits for those.
  */
-public final class DirectoryMarks {
+public final class DirectoryFiles {
 
   /** The start of the reason for the repair after a restore. Data directories contain it. */
   public static final String RESTORED = "the store was restored from the backup ";
 
-  private static final Logger LOG = LoggerFactory.getLogger(DirectoryMarks.class);
+  private static final Logger LOG = LoggerFactory.getLogger(DirectoryFiles.class);
 
   private final Path root;
   private final int start;
@@ -39,12 +39,12 @@ public final class DirectoryMarks {
   private volatile long incarnation;
 
   /**
-   * Reads the marks, and writes nothing.
+   * Reads the files, and writes nothing.
    *
    * @param start the count of the start that acts on a loss
    * @param randomness supplies 64 random bits for incarnations and permits
    */
-  DirectoryMarks(Path root, Identity identity, int start, LongSupplier randomness)
+  DirectoryFiles(Path root, Identity identity, int start, LongSupplier randomness)
       throws IOException {
     this.root = root;
     this.start = start;
@@ -59,14 +59,14 @@ public final class DirectoryMarks {
   }
 
   /**
-   * The marks of a directory that no node uses. Its next start acts on them.
+   * The files of a directory that no node uses. Its next start acts on them.
    *
    * @param identity the identity that the directory has, or gets with {@link #writeIdentity}
    * @param randomness supplies 64 random bits
    */
-  public static DirectoryMarks ofStopped(Path root, Identity identity, LongSupplier randomness)
+  public static DirectoryFiles ofStopped(Path root, Identity identity, LongSupplier randomness)
       throws IOException {
-    return new DirectoryMarks(root, identity, identity.startCount() + 1, randomness);
+    return new DirectoryFiles(root, identity, identity.startCount() + 1, randomness);
   }
 
   /**

@@ -14,14 +14,14 @@ import java.util.OptionalLong;
  * name no writer. No port returns or accepts them, so each put of a client removes them. Patches,
  * renewals and Redis commands keep attributes, so the second one has a hash of what these change.
  */
-record ImportMark(ImportWriter writer) {
+record ImportTag(ImportWriter writer) {
 
   private static final String RUN = "Import-Run";
 
   /** Imports of version 0.3.0 have not written it. */
   private static final String CONTENT = "Import-Content";
 
-  /** The value with the mark of this run, in place of any earlier one. */
+  /** The value with the tag of this run, in place of any earlier one. */
   Value on(Value value) {
     List<Attribute> attributes = new ArrayList<>(value.attributes());
     attributes.removeIf(each -> each.name().equals(RUN) || each.name().equals(CONTENT));

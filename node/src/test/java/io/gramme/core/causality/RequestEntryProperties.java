@@ -8,32 +8,33 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.LongRange;
 
-/** The form of a mark as an entry of a version vector, and the times of clients. */
-class RequestMarkProperties {
+/** The form of a request entry in a version vector, and the times of clients. */
+class RequestEntryProperties {
 
   private static final HybridTime YEAR_2000 = HybridTime.ofMillis(946_684_800_000L);
 
   @Property
-  void readsBackMarkFromEntryThatCoversNoDotAndIsPrunedFirst(
+  void readsBackRequestFromEntryThatCoversNoDotAndIsPrunedFirst(
       @ForAll @LongRange(max = (1L << 42) - 1) long millis,
       @ForAll @LongRange(max = (1L << WriteIdentity.NONCE_BITS) - 1) long nonce,
       @ForAll long writerId,
-      @ForAll @LongRange(min = 1, max = RequestMark.MAX_COUNTER) long counter,
+      @ForAll @LongRange(min = 1, max = RequestEntry.MAX_COUNTER) long counter,
       @ForAll boolean isRepeat,
       @ForAll boolean isRemove) {
     Dot dot = new Dot(writerId, counter);
-    var mark = new RequestMark(new RequestMark.Request(millis, nonce), dot, isRepeat, isRemove);
-    Entry entry = mark.toEntry();
-    assertThat(RequestMark.isMark(entry)).isTrue();
-    assertThat(RequestMark.of(entry)).isEqualTo(mark);
+    var requestEntry =
+        new RequestEntry(new RequestEntry.Request(millis, nonce), dot, isRepeat, isRemove);
+    Entry entry = requestEntry.toEntry();
+    assertThat(RequestEntry.isRequestEntry(entry)).isTrue();
+    assertThat(RequestEntry.of(entry)).isEqualTo(requestEntry);
     assertThat(entry.writerId()).isNotEqualTo(writerId);
     assertThat(entry.time()).isLessThan(YEAR_2000);
   }
 
   @Example
-  void keepsBytesOfStoredMarks() {
-    var request = new RequestMark.Request(1_700_000_000_000L, 0x5A5_1234_5678L);
-    assertThat(new RequestMark(request, new Dot(7, 3), true, false).toEntry())
+  void keepsBytesOfStoredEntries() {
+    var request = new RequestEntry.Request(1_700_000_000_000L, 0x5A5_1234_5678L);
+    assertThat(new RequestEntry(request, new Dot(7, 3), true, false).toEntry())
         .isEqualTo(
             new Entry(
                 0x5D512FEE77D3BCBEL,

@@ -10,10 +10,10 @@ import java.nio.file.Path;
  * later take their levels from the ring, but only a founder may close it: any other closed node can
  * be a mistake in an open ring.
  */
-public record FounderMark(Path path) {
+public record FounderFlag(Path path) {
 
-  public static FounderMark in(Path dataDirectory) {
-    return new FounderMark(dataDirectory.resolve("access").resolve("founder"));
+  public static FounderFlag in(Path dataDirectory) {
+    return new FounderFlag(dataDirectory.resolve("access").resolve("founder"));
   }
 
   public boolean isSet() {

@@ -14,16 +14,16 @@ import java.util.Optional;
  * before it has stored their ring, so the directory has no data, dots or votes, and can take
  * another id.
  *
- * <p>An empty journal cannot show that, because it may be damaged. The mark names the start that
+ * <p>An empty journal cannot show that, because it may be damaged. The flag names the start that
  * has written it, so it is void after the start of an earlier version, which does not delete it.
  *
  * @param root the data directory
  */
-public record UnusedMark(Path root) {
+public record UnusedFlag(Path root) {
 
   private static final String HINTS = "hints";
 
-  /** Whether the directory is new, or its last start has left the mark. */
+  /** Whether the directory is new, or its last start has left the flag. */
   boolean isUnused() throws IOException {
     Optional<Identity> last = identity();
     if (last.isEmpty())
@@ -37,7 +37,7 @@ public record UnusedMark(Path root) {
   }
 
   /**
-   * Deletes the mark durably. Call it before the node stores a ring.
+   * Deletes the flag durably. Call it before the node stores a ring.
    *
    * @throws StorageFailedException if the disk fails
    */

@@ -11,13 +11,13 @@ import org.apache.hc.core5.http.HttpStatus;
  *
  * @param text 16 hexadecimal digits
  */
-record WriteMark(String text) {
+record WriteTag(String text) {
 
   /** The header for the id. */
   static final String HEADER = "x-riak-meta-gramme-write";
 
-  static WriteMark random() {
-    return new WriteMark(HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong()));
+  static WriteTag random() {
+    return new WriteTag(HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong()));
   }
 
   /**

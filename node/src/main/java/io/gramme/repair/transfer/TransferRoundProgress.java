@@ -28,7 +28,7 @@ import java.util.Set;
  * @param mustEnrol whether the bucket properties or the promises of an old replica have shown a
  *     consistent type
  */
-record TransferProgress(
+record TransferRoundProgress(
     Plan plan,
     Checkpoint checkpoint,
     RingView view,
@@ -47,7 +47,7 @@ record TransferProgress(
    */
   private static final int FAILURES_BEFORE_COMPARISON = 3;
 
-  TransferProgress {
+  TransferRoundProgress {
     reachable = Set.copyOf(reachable);
   }
 
@@ -64,7 +64,7 @@ record TransferProgress(
   Step<TransferRound, TransferEffect> fetch() {
     Optional<NodeId> source = source();
     if (source.isEmpty()) return failed("no node that stores the partition is reachable");
-    TransferProgress next = numbered();
+    TransferRoundProgress next = numbered();
     return Step.to(
         new Fetching(next, source.get()), new Fetch(next.number, source.get(), checkpoint.last()));
   }
@@ -79,8 +79,8 @@ record TransferProgress(
 
   /** Retries after the backoff, with another source if there is one. */
   Step<TransferRound, TransferEffect> failed(String why) {
-    TransferProgress next =
-        new TransferProgress(
+    TransferRoundProgress next =
+        new TransferRoundProgress(
             plan,
             checkpoint,
             view,
@@ -108,39 +108,39 @@ record TransferProgress(
     return view.stage().compareTo(stage) >= 0;
   }
 
-  TransferProgress with(Checkpoint other) {
-    return new TransferProgress(
+  TransferRoundProgress with(Checkpoint other) {
+    return new TransferRoundProgress(
         plan, other, view, reachable, number, sourcesTried, 0, "", mustEnrol);
   }
 
-  TransferProgress with(RingView other) {
-    return new TransferProgress(
+  TransferRoundProgress with(RingView other) {
+    return new TransferRoundProgress(
         plan, checkpoint, other, reachable, number, sourcesTried, failures, lastError, mustEnrol);
   }
 
-  TransferProgress with(Set<NodeId> others) {
-    return new TransferProgress(
+  TransferRoundProgress with(Set<NodeId> others) {
+    return new TransferRoundProgress(
         plan, checkpoint, view, others, number, sourcesTried, failures, lastError, mustEnrol);
   }
 
-  TransferProgress withError(String why) {
-    return new TransferProgress(
+  TransferRoundProgress withError(String why) {
+    return new TransferRoundProgress(
         plan, checkpoint, view, reachable, number, sourcesTried, failures, why, mustEnrol);
   }
 
   /** Resets the number of failures after progress. */
-  TransferProgress withoutFailures() {
-    return new TransferProgress(
+  TransferRoundProgress withoutFailures() {
+    return new TransferRoundProgress(
         plan, checkpoint, view, reachable, number, sourcesTried, 0, "", mustEnrol);
   }
 
-  TransferProgress withConsistentType() {
-    return new TransferProgress(
+  TransferRoundProgress withConsistentType() {
+    return new TransferRoundProgress(
         plan, checkpoint, view, reachable, number, sourcesTried, failures, lastError, true);
   }
 
-  TransferProgress numbered() {
-    return new TransferProgress(
+  TransferRoundProgress numbered() {
+    return new TransferRoundProgress(
         plan,
         checkpoint,
         view,

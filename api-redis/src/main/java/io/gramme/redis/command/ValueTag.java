@@ -11,9 +11,9 @@ import java.util.Objects;
  * A time that the port keeps in the user metadata of a value, where earlier versions, exports and
  * mirrors preserve it. Its text is the milliseconds since 1970.
  */
-public enum ValueMark {
+public enum ValueTag {
   /**
-   * The expiry that the bucket has given. Any other expiry voids the mark, whichever port sets it.
+   * The expiry that the bucket has given. Any other expiry voids the tag, whichever port sets it.
    */
   DEFAULT_EXPIRY("Gramme-Default-Expiry"),
 
@@ -22,7 +22,7 @@ public enum ValueMark {
 
   private final String attribute;
 
-  ValueMark(String name) {
+  ValueTag(String name) {
     attribute = Attributes.META + name;
   }
 
@@ -34,7 +34,7 @@ public enum ValueMark {
     return 0;
   }
 
-  /** The value with another time; 0 removes the mark. */
+  /** The value with another time; 0 removes the tag. */
   public Value set(Value value, long millis) {
     if (in(value) == millis) return value;
     List<Value.Attribute> attributes = new ArrayList<>(value.attributes());

@@ -12,7 +12,7 @@ import java.nio.file.Path;
  *
  * @param root the data directory
  */
-public record PartialMark(Path root) {
+public record PartialJournal(Path root) {
   private static final String RESTORED = "restored\n";
 
   public boolean isSet() {
@@ -28,12 +28,12 @@ public record PartialMark(Path root) {
     return isSet() && (hasCertificate || !isOnlyRestored());
   }
 
-  /** Sets the mark durably, for a journal that is new or damaged. */
+  /** Writes the file durably, for a journal that is new or damaged. */
   public void set() throws IOException {
     if (!isSet() || isOnlyRestored()) file().replace("");
   }
 
-  /** Sets the mark durably, for a journal from a backup. */
+  /** Writes the file durably, for a journal from a backup. */
   public void setRestored() throws IOException {
     file().replace(RESTORED);
   }
@@ -46,7 +46,7 @@ public record PartialMark(Path root) {
     try {
       return file().text().equals(RESTORED);
     } catch (IOException e) {
-      // An unreadable mark must not open the node.
+      // An unreadable file must not open the node.
       return false;
     }
   }

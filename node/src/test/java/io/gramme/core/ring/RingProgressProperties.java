@@ -14,16 +14,16 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
-class TransferMarksProperties {
+class RingProgressProperties {
 
   private static final RingId RING = new RingId("0123456789abcdef0123456789abcdef");
   private static final NodeId ANN = new NodeId("ann");
 
   @Property(tries = 300)
   void mergeIsCommutativeAndIdempotent(@ForAll long a, @ForAll long b, @ForAll long c) {
-    TransferMarks one = some(a);
-    TransferMarks two = some(b);
-    TransferMarks three = some(c);
+    RingProgress one = some(a);
+    RingProgress two = some(b);
+    RingProgress three = some(c);
     assertThat(one.merge(two)).isEqualTo(two.merge(one));
     assertThat(one.merge(two).merge(three)).isEqualTo(one.merge(two.merge(three)));
     assertThat(one.merge(one)).isEqualTo(one);
@@ -32,16 +32,16 @@ class TransferMarksProperties {
   }
 
   @Property(tries = 300)
-  void mergeIsUnionOfMarks(@ForAll long a, @ForAll long b) {
-    TransferMarks one = some(a);
-    TransferMarks two = some(b);
-    TransferMarks both = one.merge(two);
+  void mergeIsUnionOfProgress(@ForAll long a, @ForAll long b) {
+    RingProgress one = some(a);
+    RingProgress two = some(b);
+    RingProgress both = one.merge(two);
     for (int p = 0; p < 4; p++) {
-      for (TransferMark mark : TransferMark.values()) {
+      for (TransferProgress reached : TransferProgress.values()) {
         for (int n = 0; n < 3; n++) {
           NodeId node = new NodeId("n" + n);
-          assertThat(both.has(p, node, mark))
-              .isEqualTo(one.has(p, node, mark) || two.has(p, node, mark));
+          assertThat(both.has(p, node, reached))
+              .isEqualTo(one.has(p, node, reached) || two.has(p, node, reached));
         }
       }
     }
@@ -49,70 +49,71 @@ class TransferMarksProperties {
   }
 
   @Property(tries = 300)
-  void readsBackEqualMarksAndDetectsDamage(
+  void readsBackEqualProgressAndDetectsDamage(
       @ForAll long seed, @ForAll @IntRange(max = 200) int where, @ForAll byte what) {
-    TransferMarks marks = some(seed);
-    byte[] bytes = bytes(marks);
-    assertThat(TransferMarks.readFrom(ByteReader.of(bytes))).isEqualTo(marks);
+    RingProgress progress = some(seed);
+    byte[] bytes = bytes(progress);
+    assertThat(RingProgress.readFrom(ByteReader.of(bytes))).isEqualTo(progress);
     byte[] cut = Arrays.copyOf(bytes, bytes.length - 1);
     assertThatExceptionOfType(MalformedBytesException.class)
-        .isThrownBy(() -> TransferMarks.readFrom(ByteReader.of(cut)));
+        .isThrownBy(() -> RingProgress.readFrom(ByteReader.of(cut)));
     int at = where % bytes.length;
     boolean changed = bytes[at] != what;
     bytes[at] = what;
     try {
-      assertThat(TransferMarks.readFrom(ByteReader.of(bytes)).equals(marks)).isEqualTo(!changed);
+      assertThat(RingProgress.readFrom(ByteReader.of(bytes)).equals(progress)).isEqualTo(!changed);
     } catch (MalformedBytesException refused) {
       assertThat(changed).isTrue();
     }
   }
 
   @Example
-  void ignoresMarksOfAnotherVersion() {
-    TransferMarks other = TransferMarks.none(RingId.NONE).with(1, ANN, TransferMark.READY);
-    TransferMarks mine = TransferMarks.none(RING);
+  void ignoresProgressOfAnotherVersion() {
+    RingProgress other = RingProgress.none(RingId.NONE).with(1, ANN, TransferProgress.READY);
+    RingProgress mine = RingProgress.none(RING);
     assertThat(mine.merge(other)).isSameAs(mine);
-    assertThat(mine.includes(TransferMarks.none(RingId.NONE))).isFalse();
+    assertThat(mine.includes(RingProgress.none(RingId.NONE))).isFalse();
   }
 
   @Example
-  void markNeverDecreases() {
-    TransferMarks complete = TransferMarks.none(RING).with(1, ANN, TransferMark.COMPLETE);
-    assertThat(complete.with(1, ANN, TransferMark.READY)).isSameAs(complete);
-    assertThat(complete.has(1, ANN, TransferMark.READY)).isTrue();
+  void progressNeverDecreases() {
+    RingProgress complete = RingProgress.none(RING).with(1, ANN, TransferProgress.COMPLETE);
+    assertThat(complete.with(1, ANN, TransferProgress.READY)).isSameAs(complete);
+    assertThat(complete.has(1, ANN, TransferProgress.READY)).isTrue();
     assertThat(complete.isEmpty()).isFalse();
     assertThat(
-            TransferMarks.none(RING)
-                .with(1, ANN, TransferMark.READY)
-                .has(1, ANN, TransferMark.COMPLETE))
+            RingProgress.none(RING)
+                .with(1, ANN, TransferProgress.READY)
+                .has(1, ANN, TransferProgress.COMPLETE))
         .isFalse();
   }
 
-  /** Nodes of different releases must read each other's marks. */
+  /** Nodes of different releases must read each other's progress. */
   @Example
   void bytesAreStableAcrossReleases() {
-    TransferMarks marks =
-        TransferMarks.none(RING)
-            .with(2, new NodeId("b"), TransferMark.READY)
-            .with(2, ANN, TransferMark.COMPLETE);
-    assertThat(bytes(marks))
+    RingProgress progress =
+        RingProgress.none(RING)
+            .with(2, new NodeId("b"), TransferProgress.READY)
+            .with(2, ANN, TransferProgress.COMPLETE);
+    assertThat(bytes(progress))
         .asHexString()
         .isEqualTo("010123456789ABCDEF0123456789ABCDEF01020203616E6E01016200");
   }
 
-  private static TransferMarks some(long seed) {
+  private static RingProgress some(long seed) {
     Random random = new Random(seed);
-    TransferMarks marks = TransferMarks.none(RING);
+    RingProgress progress = RingProgress.none(RING);
     for (int i = random.nextInt(8); i > 0; i--) {
       NodeId node = new NodeId("n" + random.nextInt(3));
-      marks = marks.with(random.nextInt(4), node, TransferMark.values()[random.nextInt(2)]);
+      progress =
+          progress.with(random.nextInt(4), node, TransferProgress.values()[random.nextInt(2)]);
     }
-    return marks;
+    return progress;
   }
 
-  private static byte[] bytes(TransferMarks marks) {
+  private static byte[] bytes(RingProgress progress) {
     ByteWriter out = ByteWriter.growing(64);
-    marks.writeTo(out);
+    progress.writeTo(out);
     return out.toByteArray();
   }
 }

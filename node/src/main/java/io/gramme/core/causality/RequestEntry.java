@@ -5,9 +5,9 @@ import io.gramme.core.causality.VersionVector.Entry;
 /**
  * The fact that one copy of a request created a dot.
  *
- * <p>A mark is stored as an entry of a version vector that covers no dot. Versions that do not know
- * marks therefore read, join and return them as any other entry. The entry's time lies before all
- * real ones, so such a version prunes marks first.
+ * <p>It is stored as an entry of a version vector that covers no dot. Versions that do not know
+ * request entries therefore read, join and return them as any other entry. The entry's time lies
+ * before all real ones, so such a version prunes them first.
  *
  * <pre>
  *   writer id   writer id of the dot, xor a hash of the request
@@ -18,7 +18,7 @@ import io.gramme.core.causality.VersionVector.Entry;
  * @param isRepeat whether the request had an earlier copy
  * @param isRemove whether the request removes something from a convergent data type
  */
-record RequestMark(Request request, Dot dot, boolean isRepeat, boolean isRemove) {
+record RequestEntry(Request request, Dot dot, boolean isRepeat, boolean isRemove) {
 
   private static final int COUNTER_BITS = 30;
   private static final int LOW_NONCE_BITS = 32;
@@ -28,7 +28,7 @@ record RequestMark(Request request, Dot dot, boolean isRepeat, boolean isRemove)
   private static final long TAG = 1L << (COUNTER_BITS + LOW_NONCE_BITS);
   private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
 
-  /** The highest counter of a dot that a mark can name. */
+  /** The highest counter of a dot that a request entry can name. */
   static final long MAX_COUNTER = (1L << COUNTER_BITS) - 1;
 
   /**
@@ -42,19 +42,21 @@ record RequestMark(Request request, Dot dot, boolean isRepeat, boolean isRemove)
       return new Request(lowBits(identity.time().millis(), MILLIS_BITS), identity.nonce());
     }
 
-    /** Never 0, so that the entry of a mark differs from that of its dot. */
+    /** Never 0, so that a request entry differs from the entry of its dot. */
     private long hash() {
       return (nonce * GOLDEN_RATIO + millis) * GOLDEN_RATIO | 1;
     }
   }
 
-  /** Whether an entry is a mark. No writer id creates that many dots. */
-  static boolean isMark(Entry entry) {
+  /** Whether an entry is a request entry. No writer id creates that many dots. */
+  static boolean isRequestEntry(Entry entry) {
     return entry.counter() >= TAG;
   }
 
-  /** Reads what {@link #toEntry} returned. Every entry that {@link #isMark} has a result. */
-  static RequestMark of(Entry entry) {
+  /**
+   * Reads what {@link #toEntry} returned. Every entry that {@link #isRequestEntry} has a result.
+   */
+  static RequestEntry of(Entry entry) {
     long time = entry.time().packed();
     long nonce =
         lowBits(time >>> FLAG_BITS, HIGH_NONCE_BITS) << LOW_NONCE_BITS
@@ -62,7 +64,7 @@ record RequestMark(Request request, Dot dot, boolean isRepeat, boolean isRemove)
     var request = new Request(lowBits(time >>> (FLAG_BITS + HIGH_NONCE_BITS), MILLIS_BITS), nonce);
     long counter = Math.max(1, lowBits(entry.counter(), COUNTER_BITS));
     Dot dot = new Dot(entry.writerId() ^ request.hash(), counter);
-    return new RequestMark(request, dot, (time & 1) != 0, (time & 2) != 0);
+    return new RequestEntry(request, dot, (time & 1) != 0, (time & 2) != 0);
   }
 
   Entry toEntry() {

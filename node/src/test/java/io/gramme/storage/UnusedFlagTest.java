@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class UnusedMarkTest {
+class UnusedFlagTest {
 
   private static final NodeId ANN = new NodeId("ann");
   private static final NodeId BOB = new NodeId("bob");
@@ -61,7 +61,7 @@ class UnusedMarkTest {
 
   @Test
   void keepsIdForEverAfterFirstRing() {
-    new UnusedMark(root).clear();
+    new UnusedFlag(root).clear();
     startAndStop();
     assertKeepsId();
   }
