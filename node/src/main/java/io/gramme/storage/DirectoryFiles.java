@@ -35,7 +35,7 @@ public final class DirectoryFiles {
   private final StartValidity validity;
   private final ContinuityPermitFile permitFile;
   private final ContinuityPermit permit;
-  private volatile Identity identity;
+  private volatile DirectoryIdentity identity;
   private volatile long incarnation;
 
   /**
@@ -44,7 +44,7 @@ public final class DirectoryFiles {
    * @param start the count of the start that acts on a loss
    * @param randomness supplies 64 random bits for incarnations and permits
    */
-  DirectoryFiles(Path root, Identity identity, int start, LongSupplier randomness)
+  DirectoryFiles(Path root, DirectoryIdentity identity, int start, LongSupplier randomness)
       throws IOException {
     this.root = root;
     this.start = start;
@@ -64,8 +64,8 @@ public final class DirectoryFiles {
    * @param identity the identity that the directory has, or gets with {@link #writeIdentity}
    * @param randomness supplies 64 random bits
    */
-  public static DirectoryFiles ofStopped(Path root, Identity identity, LongSupplier randomness)
-      throws IOException {
+  public static DirectoryFiles ofStopped(
+      Path root, DirectoryIdentity identity, LongSupplier randomness) throws IOException {
     return new DirectoryFiles(root, identity, identity.startCount() + 1, randomness);
   }
 
@@ -128,8 +128,8 @@ public final class DirectoryFiles {
     rewrite(it -> it.withIncarnation(incarnation));
   }
 
-  void rewrite(UnaryOperator<Identity> change) throws IOException {
-    Identity changed = change.apply(identity);
+  void rewrite(UnaryOperator<DirectoryIdentity> change) throws IOException {
+    DirectoryIdentity changed = change.apply(identity);
     changed.writeTo(new DurableFile(root.resolve("identity")));
     identity = changed;
   }
@@ -139,7 +139,7 @@ public final class DirectoryFiles {
     return permit.id() == ContinuityPermit.NONE || permitFile.secureLogs();
   }
 
-  Identity identity() {
+  DirectoryIdentity identity() {
     return identity;
   }
 

@@ -67,27 +67,31 @@ final class DirectoryState implements DamageReporter {
       throws IOException {
     this.root = root;
     this.outdated = new OutdatedData(root);
-    Optional<Identity> recorded = recorded(new DurableFile(root.resolve("identity")), database);
+    Optional<DirectoryIdentity> recorded =
+        recorded(new DurableFile(root.resolve("identity")), database);
     Optional<String> aside = moveOutdatedData(recorded);
-    Optional<Identity> before = recorded.filter(identity -> aside.isEmpty());
+    Optional<DirectoryIdentity> before = recorded.filter(identity -> aside.isEmpty());
     this.reapMark =
         before.isEmpty() ? ReapMarkFile.create(root, ReapMark.NEW) : ReapMarkFile.read(root);
     PreviousUse previous = new PreviousUse(before, start);
     this.past = previous.past();
-    this.previousStart = before.map(Identity::startCount).orElse(0);
+    this.previousStart = before.map(DirectoryIdentity::startCount).orElse(0);
     int exceededStart = new KnownStartFile(root).read();
     LongSupplier newId = () -> DirectoryFiles.newId(randomness);
     this.isUnused = new UnusedFlag(root).isUnused();
-    NodeId node = start.naming().name(recorded.map(Identity::node));
+    NodeId node = start.naming().name(recorded.map(DirectoryIdentity::node));
     // Copies of one unused directory, as in the image of a machine, must differ under their new
     // ids.
-    Optional<Identity> ofNode = before.filter(it -> it.node().equals(node));
+    Optional<DirectoryIdentity> ofNode = before.filter(it -> it.node().equals(node));
     var identity =
-        new Identity(
+        new DirectoryIdentity(
             node,
-            ofNode.map(Identity::directory).filter(id -> id != 0).orElseGet(newId::getAsLong),
+            ofNode
+                .map(DirectoryIdentity::directory)
+                .filter(id -> id != 0)
+                .orElseGet(newId::getAsLong),
             startCount(recorded, before, Math.max(start.firstStart(), exceededStart + 1)),
-            ofNode.map(Identity::incarnation).orElseGet(newId::getAsLong),
+            ofNode.map(DirectoryIdentity::incarnation).orElseGet(newId::getAsLong),
             false,
             past == Database.Past.SUSPECT,
             start.boot());
@@ -98,7 +102,7 @@ final class DirectoryState implements DamageReporter {
     files.writeIdentity();
     this.portOffset =
         new PortFile(root)
-            .advance(recorded.map(Identity::startCount).orElse(identity.startCount() - 1));
+            .advance(recorded.map(DirectoryIdentity::startCount).orElse(identity.startCount() - 1));
     new KnownStartFile(root).delete();
     if (aside.isPresent()) outdated.finish();
     this.repairs = new FullRepairs(root, files, keptData);
@@ -122,8 +126,8 @@ final class DirectoryState implements DamageReporter {
     return series;
   }
 
-  static Optional<Identity> recorded(DurableFile file, Path database) throws IOException {
-    if (file.exists()) return Optional.of(Identity.readFrom(file));
+  static Optional<DirectoryIdentity> recorded(DurableFile file, Path database) throws IOException {
+    if (file.exists()) return Optional.of(DirectoryIdentity.readFrom(file));
     if (Files.exists(database))
       throw new DirectoryRefusedException(
           database.getParent()
@@ -137,7 +141,8 @@ final class DirectoryState implements DamageReporter {
    *
    * @return the reason for a full repair, if data was moved
    */
-  private Optional<String> moveOutdatedData(Optional<Identity> recorded) throws IOException {
+  private Optional<String> moveOutdatedData(Optional<DirectoryIdentity> recorded)
+      throws IOException {
     Optional<String> reason = outdated.requested();
     if (reason.isEmpty() || recorded.isEmpty()) return Optional.empty();
     Path aside = outdated.setAside(recorded.get().startCount());
@@ -155,8 +160,8 @@ final class DirectoryState implements DamageReporter {
    * the node.
    */
   private static int startCount(
-      Optional<Identity> recorded, Optional<Identity> before, int minimum) {
-    int previous = recorded.map(Identity::startCount).orElse(0);
+      Optional<DirectoryIdentity> recorded, Optional<DirectoryIdentity> before, int minimum) {
+    int previous = recorded.map(DirectoryIdentity::startCount).orElse(0);
     return before.isPresent()
         ? FirstStart.countAfter(previous, minimum)
         : Math.max(previous + 1, minimum);
@@ -183,7 +188,7 @@ final class DirectoryState implements DamageReporter {
     return portOffset;
   }
 
-  Identity identity() {
+  DirectoryIdentity identity() {
     synchronized (files) {
       return files.identity();
     }

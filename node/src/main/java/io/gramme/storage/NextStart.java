@@ -33,6 +33,6 @@ public record NextStart(Path root) {
   private static Optional<NodeId> recordedIn(Path folder) throws IOException {
     return DirectoryState.recorded(
             new DurableFile(folder.resolve("identity")), folder.resolve("db"))
-        .map(Identity::node);
+        .map(DirectoryIdentity::node);
   }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param before the identity that it has left; empty if the directory is new or was emptied
  * @param start the start that follows it
  */
-record PreviousUse(Optional<Identity> before, DirectoryState.Start start) {
+record PreviousUse(Optional<DirectoryIdentity> before, DirectoryState.Start start) {
 
   private static final String FORGETFUL = "the memory engine begins empty at every start";
 
@@ -45,7 +45,7 @@ record PreviousUse(Optional<Identity> before, DirectoryState.Start start) {
   }
 
   /** Without a boot id, nothing distinguishes a loss of power from the end of the process. */
-  private boolean mayBeRestarted(Identity last) {
+  private boolean mayBeRestarted(DirectoryIdentity last) {
     return !last.clean()
         && (start.boot().equals(BootId.UNKNOWN) || !last.boot().equals(start.boot()));
   }

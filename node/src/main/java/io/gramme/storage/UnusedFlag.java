@@ -25,14 +25,14 @@ public record UnusedFlag(Path root) {
 
   /** Whether the directory is new, or its last start has left the flag. */
   boolean isUnused() throws IOException {
-    Optional<Identity> last = identity();
+    Optional<DirectoryIdentity> last = identity();
     if (last.isEmpty())
       return Files.notExists(root.resolve("journal")) && Files.notExists(root.resolve(HINTS));
     return file().exists()
         && Files.readString(file().path(), StandardCharsets.ISO_8859_1).equals(text(last.get()));
   }
 
-  void set(Identity start) throws IOException {
+  void set(DirectoryIdentity start) throws IOException {
     file().replace(text(start));
   }
 
@@ -57,13 +57,13 @@ public record UnusedFlag(Path root) {
     new DurableFolder(root).sync();
   }
 
-  private static String text(Identity start) {
+  private static String text(DirectoryIdentity start) {
     return "%s has no ring at start %d\n".formatted(start.node(), start.startCount());
   }
 
-  private Optional<Identity> identity() throws IOException {
+  private Optional<DirectoryIdentity> identity() throws IOException {
     DurableFile file = new DurableFile(root.resolve("identity"));
-    return file.exists() ? Optional.of(Identity.readFrom(file)) : Optional.empty();
+    return file.exists() ? Optional.of(DirectoryIdentity.readFrom(file)) : Optional.empty();
   }
 
   private DurableFile file() {

@@ -315,7 +315,8 @@ class DataDirectoryTest {
     assertThat(put(first, 1, Durability.OS)).isEqualTo("FAILED");
     assertThat(first.repairs().pending()).containsExactly(1);
     first.close();
-    assertThat(Identity.readFrom(new DurableFile(data.resolve("identity"))).suspect()).isTrue();
+    assertThat(DirectoryIdentity.readFrom(new DurableFile(data.resolve("identity"))).suspect())
+        .isTrue();
   }
 
   private DataDirectory openBreakable(FailingEngine.Switch broken) {

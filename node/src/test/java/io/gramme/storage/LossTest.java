@@ -159,7 +159,9 @@ class LossTest {
     directory.close();
     new DurableFolder(file).delete();
     Files.write(file, granted);
-    var files = DirectoryFiles.ofStopped(root, Identity.readFrom(identityFile()), random::nextLong);
+    var files =
+        DirectoryFiles.ofStopped(
+            root, DirectoryIdentity.readFrom(identityFile()), random::nextLong);
     assertThat(files.permit().id()).isEqualTo(ContinuityPermit.NONE);
   }
 
@@ -318,7 +320,7 @@ class LossTest {
 
   private void markSuspect() throws IOException {
     directory.close();
-    Identity.readFrom(identityFile()).foundSuspect(incarnation).writeTo(identityFile());
+    DirectoryIdentity.readFrom(identityFile()).foundSuspect(incarnation).writeTo(identityFile());
     ofOtherCauses.add(FILES);
   }
 

@@ -90,7 +90,7 @@ class RestartTest {
     CRC32C crc = new CRC32C();
     crc.update(body.getBytes());
     Files.writeString(file, body + String.format("checksum=%08x\n", crc.getValue()));
-    assertThat(Identity.readFrom(new DurableFile(file)).boot()).isEqualTo(BootId.UNKNOWN);
+    assertThat(DirectoryIdentity.readFrom(new DurableFile(file)).boot()).isEqualTo(BootId.UNKNOWN);
     Path again = scratch.copyOf(root, "again");
     assertThat(reopened(root, "unknown").repairs().pending()).hasSize(1);
     assertThat(reopened(again, "monday").repairs().reasons()).containsValue(RESTARTED);

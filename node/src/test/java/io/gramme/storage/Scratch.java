@@ -89,8 +89,8 @@ public record Scratch(Path path) implements AutoCloseable {
   /** Marks a data directory as one whose process was killed. */
   public static void markUnclean(Path data) throws IOException {
     DurableFile file = new DurableFile(data.resolve("identity"));
-    Identity clean = Identity.readFrom(file);
-    new Identity(
+    DirectoryIdentity clean = DirectoryIdentity.readFrom(file);
+    new DirectoryIdentity(
             clean.node(),
             clean.directory(),
             clean.startCount(),

@@ -7,8 +7,8 @@ import io.gramme.cluster.tls.CertificatePaths;
 import io.gramme.core.model.Host;
 import io.gramme.core.model.NodeId;
 import io.gramme.storage.BootId;
+import io.gramme.storage.DirectoryIdentity;
 import io.gramme.storage.DirectoryLock;
-import io.gramme.storage.Identity;
 import io.gramme.storage.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ class DirectoryCheckTest {
 
   @BeforeEach
   void giveDirectoryToAnn() throws IOException {
-    new Identity(new NodeId("ann"), 1, 1, 1, true, false, new BootId("boot"))
+    new DirectoryIdentity(new NodeId("ann"), 1, 1, 1, true, false, new BootId("boot"))
         .writeTo(new DurableFile(root.resolve("identity")));
   }
 

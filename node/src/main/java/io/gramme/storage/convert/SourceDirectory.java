@@ -1,7 +1,7 @@
 package io.gramme.storage.convert;
 
 import io.gramme.storage.DirectoryFiles;
-import io.gramme.storage.Identity;
+import io.gramme.storage.DirectoryIdentity;
 import io.gramme.storage.Loss;
 import io.gramme.storage.engine.CrashedLogs;
 import io.gramme.storage.engine.DirectoryRefusedException;
@@ -70,7 +70,7 @@ record SourceDirectory(Path root) {
   private Optional<DatabaseCopy> rocksCopy(Part part) throws IOException {
     EngineKind kind = kindOf(part);
     if (kind == EngineKind.ROCKSDB) return Optional.empty();
-    Identity identity = Identity.readFrom(identityFile(part));
+    DirectoryIdentity identity = DirectoryIdentity.readFrom(identityFile(part));
     if (identity.suspect()) throw needsStart(part.folderIn(root) + " has damage");
     if (Files.exists(root.resolve("outdated"))) throw needsStart(root + " has outdated data");
     if (part == Part.RECORDS && !identity.clean()) requireWholeLogs(part.folderIn(root));
@@ -104,7 +104,9 @@ record SourceDirectory(Path root) {
 
   /** A copy contains no deleted entries, so the next start need not compact it. */
   void skipSweep(Part part) throws IOException {
-    Sweep.skip(part.folderIn(root).getParent(), Identity.readFrom(identityFile(part)).startCount());
+    Sweep.skip(
+        part.folderIn(root).getParent(),
+        DirectoryIdentity.readFrom(identityFile(part)).startCount());
   }
 
   /**
@@ -114,7 +116,7 @@ record SourceDirectory(Path root) {
    * @return the refusal for the operator
    */
   DirectoryRefusedException onDamage(Part part, StoreDamagedException damage) throws IOException {
-    Identity identity = Identity.readFrom(identityFile(part));
+    DirectoryIdentity identity = DirectoryIdentity.readFrom(identityFile(part));
     DirectoryFiles.ofStopped(
             part.folderIn(root).getParent(), identity, new SecureRandom()::nextLong)
         .apply(Loss.DAMAGE_IN_CONVERSION, damage.getMessage());

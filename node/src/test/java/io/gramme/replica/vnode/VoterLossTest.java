@@ -15,8 +15,8 @@ import io.gramme.service.backup.files.BackupSelection;
 import io.gramme.service.backup.files.NodeBackup;
 import io.gramme.storage.Answer;
 import io.gramme.storage.DataDirectory;
+import io.gramme.storage.DirectoryIdentity;
 import io.gramme.storage.FailingEngine;
-import io.gramme.storage.Identity;
 import io.gramme.storage.Scratch;
 import io.gramme.storage.TestDirectory;
 import io.gramme.storage.convert.Conversion;
@@ -163,7 +163,7 @@ class VoterLossTest extends VoterFixture {
   void damageThatConversionHasMarkedEndsVotes() throws IOException {
     directory.close();
     DurableFile file = new DurableFile(root.resolve("identity"));
-    Identity.readFrom(file).foundSuspect(1).writeTo(file);
+    DirectoryIdentity.readFrom(file).foundSuspect(1).writeTo(file);
     open(root, ENGINE, "monday");
     assertMustEnrol();
   }

@@ -9,7 +9,7 @@ import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.model.Durability;
 import io.gramme.storage.Answer;
 import io.gramme.storage.DataDirectory;
-import io.gramme.storage.Identity;
+import io.gramme.storage.DirectoryIdentity;
 import io.gramme.storage.Scratch;
 import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.EngineChoice;
@@ -180,7 +180,7 @@ class DamageTest {
     Scratch.cut(unfinished, (int) Files.size(table) / 2);
     Scratch.markUnclean(data);
     DurableFile file = new DurableFile(data.resolve("identity"));
-    Identity crashed = Identity.readFrom(file);
+    DirectoryIdentity crashed = DirectoryIdentity.readFrom(file);
     crashed.foundSuspect(crashed.incarnation()).writeTo(file);
     try (DataDirectory directory = open(engine)) {
       assertThat(directory.damageSetAside()).isFalse();
@@ -304,13 +304,13 @@ class DamageTest {
     fill(engine, EngineContract.SMALL, RECORDS);
     assertThat(Scratch.files(db, "\\d+\\.(sst|ldb)")).isNotEmpty();
     DurableFile file = new DurableFile(data.resolve("identity"));
-    Identity clean = Identity.readFrom(file);
+    DirectoryIdentity clean = DirectoryIdentity.readFrom(file);
     clean.foundSuspect(clean.incarnation()).writeTo(file);
     try (DataDirectory directory = open(engine)) {
       assertThat(directory.damageSetAside()).isFalse();
       assertThat(directory.incarnation()).isNotEqualTo(clean.incarnation());
       assertThat(readAll(directory)).doesNotContain(LocalRecord.NONE);
     }
-    assertThat(Identity.readFrom(file).suspect()).isFalse();
+    assertThat(DirectoryIdentity.readFrom(file).suspect()).isFalse();
   }
 }

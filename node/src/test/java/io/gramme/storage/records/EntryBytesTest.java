@@ -16,7 +16,7 @@ import io.gramme.storage.Answer;
 import io.gramme.storage.BootId;
 import io.gramme.storage.Cart;
 import io.gramme.storage.DataDirectory;
-import io.gramme.storage.Identity;
+import io.gramme.storage.DirectoryIdentity;
 import io.gramme.storage.Scratch;
 import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.EngineChoice;
@@ -164,7 +164,8 @@ class EntryBytesTest {
   @Test
   void writesIdentityAsTextWithChecksum() throws IOException {
     DurableFile file = new DurableFile(scratch.at("identity"));
-    new Identity(new NodeId("ann"), 9, 2, 7, true, false, new BootId("monday")).writeTo(file);
+    new DirectoryIdentity(new NodeId("ann"), 9, 2, 7, true, false, new BootId("monday"))
+        .writeTo(file);
     assertThat(file.text())
         .isEqualTo(
             """

@@ -13,8 +13,8 @@ import io.gramme.core.ring.Ring;
 import io.gramme.service.backup.files.BackupManifest.Entry;
 import io.gramme.storage.BootId;
 import io.gramme.storage.DirectoryFiles;
+import io.gramme.storage.DirectoryIdentity;
 import io.gramme.storage.FirstStart;
-import io.gramme.storage.Identity;
 import io.gramme.storage.Loss;
 import io.gramme.storage.ReapMarkFile;
 import io.gramme.storage.engine.DirectoryRefusedException;
@@ -212,8 +212,9 @@ public record BackupRestore(Path manifest, Path root, Extent extent, boolean isF
     new DurableFolder(directory).sync();
   }
 
-  private static Identity newIdentity(BackupManifest backup, Instant now, LongSupplier randomness) {
-    return new Identity(
+  private static DirectoryIdentity newIdentity(
+      BackupManifest backup, Instant now, LongSupplier randomness) {
+    return new DirectoryIdentity(
         backup.origin().node(),
         DirectoryFiles.newId(randomness),
         startCount(backup, now),

@@ -6,8 +6,8 @@ import io.gramme.service.backup.files.BackupManifest.Entry;
 import io.gramme.service.backup.files.BackupManifest.Origin;
 import io.gramme.service.backup.files.BackupManifest.RingInfo;
 import io.gramme.storage.DataDirectory;
+import io.gramme.storage.DirectoryIdentity;
 import io.gramme.storage.DirectoryLock;
-import io.gramme.storage.Identity;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.DurableFolder;
@@ -221,7 +221,7 @@ public record NodeBackup(
     List<Entry> files = shelving.all(options.bytesPerSecond(), stopped);
     BackupManifest manifest =
         new BackupManifest(
-            Identity.FORMAT,
+            DirectoryIdentity.FORMAT,
             origin,
             options.ringInfo(),
             takenMillis,

@@ -25,7 +25,7 @@ import java.util.zip.CRC32C;
  * @param boot the boot id of the machine at the last start; unknown if an early version wrote the
  *     file
  */
-public record Identity(
+public record DirectoryIdentity(
     NodeId node,
     long directory,
     int startCount,
@@ -43,25 +43,25 @@ public record Identity(
   /** Each format contains all earlier ones, so a directory needs no migration. */
   private static final int FIRST_FORMAT = 1;
 
-  public Identity {
+  public DirectoryIdentity {
     if (startCount < 1) throw new IllegalArgumentException("start count " + startCount);
     if (incarnation == 0) throw new IllegalArgumentException("incarnation 0");
   }
 
-  Identity closedCleanly(long incarnation) {
-    return new Identity(node, directory, startCount, incarnation, true, suspect, boot);
+  DirectoryIdentity closedCleanly(long incarnation) {
+    return new DirectoryIdentity(node, directory, startCount, incarnation, true, suspect, boot);
   }
 
-  public Identity foundSuspect(long incarnation) {
-    return new Identity(node, directory, startCount, incarnation, clean, true, boot);
+  public DirectoryIdentity foundSuspect(long incarnation) {
+    return new DirectoryIdentity(node, directory, startCount, incarnation, clean, true, boot);
   }
 
-  Identity withoutSuspicion(long incarnation) {
-    return new Identity(node, directory, startCount, incarnation, clean, false, boot);
+  DirectoryIdentity withoutSuspicion(long incarnation) {
+    return new DirectoryIdentity(node, directory, startCount, incarnation, clean, false, boot);
   }
 
-  Identity withIncarnation(long incarnation) {
-    return new Identity(node, directory, startCount, incarnation, clean, suspect, boot);
+  DirectoryIdentity withIncarnation(long incarnation) {
+    return new DirectoryIdentity(node, directory, startCount, incarnation, clean, suspect, boot);
   }
 
   public void writeTo(DurableFile file) throws IOException {
@@ -91,7 +91,7 @@ public record Identity(
    *
    * @throws DirectoryRefusedException if another format version wrote it, or it is damaged
    */
-  public static Identity readFrom(DurableFile file) throws IOException {
+  public static DirectoryIdentity readFrom(DurableFile file) throws IOException {
     String text = file.text();
     try {
       Map<String, String> fields = fields(text);
@@ -109,7 +109,7 @@ public record Identity(
       String body = text.substring(0, Math.max(0, text.indexOf("checksum=")));
       if (!checksum(body).equals(field(fields, "checksum")))
         throw new MalformedBytesException("the checksum does not match");
-      return new Identity(
+      return new DirectoryIdentity(
           new NodeId(field(fields, "node")),
           HexFormat.fromHexDigitsToLong(fields.getOrDefault("directory", "0")),
           Integer.parseInt(field(fields, "starts")),
