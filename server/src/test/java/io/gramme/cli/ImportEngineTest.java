@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.gramme.cli.importing.ExistingKeys;
-import io.gramme.cli.importing.ImportOptions;
-import io.gramme.cli.importing.Item;
-import io.gramme.cli.importing.Source;
-import io.gramme.cli.records.Content;
-import io.gramme.cli.records.RingRecords;
+import io.gramme.cli.copy.importing.ExistingKeys;
+import io.gramme.cli.copy.importing.ImportOptions;
+import io.gramme.cli.copy.importing.Item;
+import io.gramme.cli.copy.importing.Source;
+import io.gramme.cli.copy.records.Content;
+import io.gramme.cli.copy.records.RingRecords;
 import io.gramme.cli.session.ConnectionOptions;
 import io.gramme.cli.session.NodeClient;
 import io.gramme.cli.session.NodeResponse;

@@ -7,9 +7,9 @@ import static io.gramme.pb.PbConnection.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.gramme.cli.importing.ImportOptions;
-import io.gramme.cli.riak.RiakOptions;
-import io.gramme.cli.riak.RiakSource;
+import io.gramme.cli.copy.importing.ImportOptions;
+import io.gramme.cli.copy.riak.RiakOptions;
+import io.gramme.cli.copy.riak.RiakSource;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.terminal.Console;
 import io.gramme.pb.PbConnection;

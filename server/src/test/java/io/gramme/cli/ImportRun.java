@@ -1,8 +1,8 @@
 package io.gramme.cli;
 
-import io.gramme.cli.importing.Import;
-import io.gramme.cli.importing.ImportOptions;
-import io.gramme.cli.importing.Source;
+import io.gramme.cli.copy.importing.Import;
+import io.gramme.cli.copy.importing.ImportOptions;
+import io.gramme.cli.copy.importing.Source;
 import io.gramme.cli.session.NodeClient;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;

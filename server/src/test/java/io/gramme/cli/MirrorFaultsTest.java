@@ -7,7 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gramme.cli.records.RingRecords;
+import io.gramme.cli.copy.records.RingRecords;
 import io.gramme.cli.session.NodeClient;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.ObjectRequest;

@@ -1,6 +1,6 @@
 package io.gramme.cli.backup;
 
-import io.gramme.cli.records.RecordSender;
+import io.gramme.cli.copy.records.RecordSender;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.terminal.ProgressMeter;
 import io.gramme.core.causality.Ballots;

@@ -1,9 +1,9 @@
 package io.gramme.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gramme.cli.records.RecordSender;
-import io.gramme.cli.records.RingProperties;
-import io.gramme.cli.records.RingRecords;
+import io.gramme.cli.copy.records.RecordSender;
+import io.gramme.cli.copy.records.RingProperties;
+import io.gramme.cli.copy.records.RingRecords;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.StoppedException;

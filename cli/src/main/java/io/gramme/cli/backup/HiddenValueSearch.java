@@ -1,7 +1,7 @@
 package io.gramme.cli.backup;
 
-import io.gramme.cli.records.OrderedWork;
-import io.gramme.cli.records.RingRecords;
+import io.gramme.cli.copy.records.OrderedWork;
+import io.gramme.cli.copy.records.RingRecords;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Bucket;

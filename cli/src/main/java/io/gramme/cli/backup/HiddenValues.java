@@ -1,6 +1,6 @@
 package io.gramme.cli.backup;
 
-import io.gramme.cli.records.KeyText;
+import io.gramme.cli.copy.records.KeyText;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;

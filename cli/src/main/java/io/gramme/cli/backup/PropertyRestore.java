@@ -1,6 +1,6 @@
 package io.gramme.cli.backup;
 
-import io.gramme.cli.records.RingProperties;
+import io.gramme.cli.copy.records.RingProperties;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.setup.RingSchema;

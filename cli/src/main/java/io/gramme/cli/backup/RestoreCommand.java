@@ -2,11 +2,11 @@ package io.gramme.cli.backup;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gramme.cli.records.InterruptNotice;
-import io.gramme.cli.records.RecordSender;
-import io.gramme.cli.records.RingProperties;
-import io.gramme.cli.records.RingRecords;
-import io.gramme.cli.records.RingRetries;
+import io.gramme.cli.copy.records.InterruptNotice;
+import io.gramme.cli.copy.records.RecordSender;
+import io.gramme.cli.copy.records.RingProperties;
+import io.gramme.cli.copy.records.RingRecords;
+import io.gramme.cli.copy.records.RingRetries;
 import io.gramme.cli.session.Action;
 import io.gramme.cli.session.Action.Option;
 import io.gramme.cli.session.NodeResponse;

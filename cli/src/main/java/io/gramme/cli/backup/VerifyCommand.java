@@ -1,6 +1,6 @@
 package io.gramme.cli.backup;
 
-import io.gramme.cli.records.InterruptNotice;
+import io.gramme.cli.copy.records.InterruptNotice;
 import io.gramme.cli.session.Action;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeResponse.Exit;

@@ -1,7 +1,7 @@
 package io.gramme.cli.keys;
 
-import io.gramme.cli.records.Content;
-import io.gramme.cli.records.RingRecords;
+import io.gramme.cli.copy.records.Content;
+import io.gramme.cli.copy.records.RingRecords;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectPath;

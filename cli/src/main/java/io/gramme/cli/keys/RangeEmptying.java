@@ -1,7 +1,7 @@
 package io.gramme.cli.keys;
 
-import io.gramme.cli.records.OrderedWork;
-import io.gramme.cli.records.RingRanges;
+import io.gramme.cli.copy.records.OrderedWork;
+import io.gramme.cli.copy.records.RingRanges;
 import io.gramme.cli.terminal.ProgressMeter;
 import io.gramme.core.model.Blob;
 import java.util.ArrayDeque;

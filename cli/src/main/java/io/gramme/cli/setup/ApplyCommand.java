@@ -3,7 +3,7 @@ package io.gramme.cli.setup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gramme.cli.input.JsonObjects;
+import io.gramme.cli.copy.input.JsonObjects;
 import io.gramme.cli.session.Action;
 import io.gramme.cli.session.Action.Argument;
 import io.gramme.cli.session.Action.Option;

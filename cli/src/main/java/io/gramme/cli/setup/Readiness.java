@@ -1,8 +1,8 @@
 package io.gramme.cli.setup;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gramme.cli.copy.records.RingProperties;
 import io.gramme.cli.keys.BucketIndexes;
-import io.gramme.cli.records.RingProperties;
 import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.StoppedException;

@@ -2,8 +2,8 @@ package io.gramme.cli.setup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.gramme.cli.input.JsonObjects;
-import io.gramme.cli.records.RingProperties;
+import io.gramme.cli.copy.input.JsonObjects;
+import io.gramme.cli.copy.records.RingProperties;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.core.codec.PercentCode;

@@ -1,7 +1,7 @@
 package io.gramme.cli.setup;
 
 import com.google.common.collect.Sets;
-import io.gramme.cli.records.RingProperties;
+import io.gramme.cli.copy.records.RingProperties;
 import io.gramme.cli.setup.SchemaChange.CreateType;
 import io.gramme.cli.setup.SchemaChange.DeclareIndex;
 import io.gramme.cli.setup.SchemaChange.RemoveIndex;

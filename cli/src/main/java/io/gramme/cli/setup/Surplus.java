@@ -1,8 +1,8 @@
 package io.gramme.cli.setup;
 
 import com.google.common.collect.Maps;
-import io.gramme.cli.input.JsonObjects;
-import io.gramme.cli.records.RingProperties;
+import io.gramme.cli.copy.input.JsonObjects;
+import io.gramme.cli.copy.records.RingProperties;
 import io.gramme.cli.terminal.Program;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.buckets.BucketProperties;

@@ -1,0 +1,29 @@
+package io.gramme.cli.copy.input;
+
+import java.util.List;
+
+/**
+ * The place and form of the table in a CSV file.
+ *
+ * @param line the first line of the table
+ * @param offset the number of characters before that line
+ * @param hasHeader whether that line has the names of the columns, and no row
+ * @param title the lines with text above the table, which are skipped
+ */
+record CsvLayout(
+    int line,
+    int offset,
+    boolean hasHeader,
+    List<Integer> title,
+    CsvDialect dialect,
+    ColumnNames columns) {
+
+  CsvLayout with(ColumnNames other) {
+    return new CsvLayout(line, offset, hasHeader, title, dialect, other);
+  }
+
+  /** The number of these names that belong to a column. */
+  long count(List<String> names) {
+    return names.stream().filter(name -> columns.find(name).isPresent()).count();
+  }
+}

@@ -1,0 +1,229 @@
+package io.gramme.cli.copy.input;
+
+import io.gramme.core.model.Excerpt;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the header and the separator of a CSV file. The command names some columns, so this needs
+ * no statistics: the header is the first line that has these columns with one of the separators.
+ */
+final class HeaderSearch {
+
+  private static final int MAX_CHARACTERS = 1 << 18;
+  private static final int MAX_LINES = 100;
+  private static final int MAX_TITLE_LINES = 10;
+  private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
+  private static final Pattern LINE = Pattern.compile("([^\r\n]*)(?:\r\n?|\n|\\z)");
+
+  /** Excel reads the separator from such a first line. */
+  private static final Pattern SEPARATOR_LINE = Pattern.compile("(?i)\"?sep=([^\"])\"?[,;\t ]*");
+
+  private static final Pattern EMPTY_ROW = Pattern.compile("[\\s,;|\"]*");
+
+  private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9][-0-9.,:/ ]*");
+
+  private final InputFile file;
+  private final CsvOptions options;
+  private final List<String> wanted;
+  private final String head;
+  private final List<Integer> title = new ArrayList<>();
+  private List<Character> separators;
+
+  /**
+   * @param wanted the columns that the header must have
+   */
+  HeaderSearch(InputFile file, CsvOptions options, List<String> wanted) {
+    this.file = file;
+    this.options = options;
+    this.wanted = wanted;
+    this.head = file.head(MAX_CHARACTERS);
+    this.separators = options.separator().map(List::of).orElse(SEPARATORS);
+  }
+
+  /**
+   * Runs the search.
+   *
+   * @throws InvalidFileException if no line fits, or if one fits in two ways
+   */
+  CsvLayout layout() {
+    int given = options.headerLine().orElse(0);
+    boolean isSearch = options.headerLine().isEmpty() && options.columns().isEmpty();
+    List<CsvLayout> tried = new ArrayList<>();
+    Matcher lines = LINE.matcher(head);
+    for (int line = 1; line <= Math.max(MAX_LINES, given) && lines.find(); line++) {
+      String text = lines.group(1);
+      if (line == 1 && readsSeparator(text) || EMPTY_ROW.matcher(text).matches()) continue;
+      if (given == 0 || line == given) {
+        List<CsvLayout> readings = readings(line, lines.start());
+        List<CsvLayout> fitting = readings.stream().filter(this::fits).toList();
+        if (!fitting.isEmpty()) {
+          CsvLayout found = only(fitting);
+          if (isSearch) requireNoTitle(found, lines);
+          return checked(found);
+        }
+        tried.addAll(readings);
+        if (!isSearch) break;
+      }
+      title.add(line);
+    }
+    throw notFound(tried);
+  }
+
+  /** A title can have the name of a column. The header below it then has more names. */
+  private void requireNoTitle(CsvLayout found, Matcher lines) {
+    int width = found.columns().namedWidth();
+    boolean isBelowGap = false;
+    for (int line = found.line() + 1;
+        line <= found.line() + MAX_TITLE_LINES && lines.find();
+        line++) {
+      if (EMPTY_ROW.matcher(lines.group(1)).matches()) {
+        isBelowGap = true;
+        continue;
+      }
+      boolean isUncertain = isBelowGap || wanted.isEmpty();
+      ColumnNames below =
+          readings(line, lines.start()).stream()
+              .filter(
+                  it ->
+                      isUncertain && width == 1
+                          || it.dialect().separator() == found.dialect().separator())
+              .map(CsvLayout::columns)
+              .max(Comparator.comparingInt(ColumnNames::namedWidth))
+              .orElseThrow();
+      if (below.namedWidth() > width
+          && (isUncertain || width == 1)
+          && canBeHeader(below, isBelowGap))
+        throw new InvalidFileException(
+            file,
+            found.line(),
+            ("the line looks like a title, because line %d has more columns: %s. If those are the"
+                    + " header, add --header-line %d. Otherwise add --header-line %d.")
+                .formatted(line, ColumnNames.shown(below.names()), line, found.line()));
+      if (below.namedWidth() > 1 && !(wanted.isEmpty() && below.namedWidth() <= width)) return;
+    }
+  }
+
+  /** Years can be the names of columns, but only an empty row above them makes that likely. */
+  private static boolean canBeHeader(ColumnNames line, boolean isBelowGap) {
+    return line.names().stream()
+        .limit(isBelowGap ? 1 : line.namedWidth())
+        .noneMatch(NUMBER.asMatchPredicate());
+  }
+
+  private boolean readsSeparator(String text) {
+    Matcher named = SEPARATOR_LINE.matcher(text);
+    if (!named.matches()) return false;
+    separators = List.of(options.separator().orElse(named.group(1).charAt(0)));
+    return true;
+  }
+
+  /** The layouts with a table that begins in this line, one for each separator. */
+  private List<CsvLayout> readings(int line, int offset) {
+    boolean hasHeader = !options.headerLine().equals(Optional.of(0));
+    String text = head.substring(offset);
+    List<CsvLayout> readings = new ArrayList<>();
+    for (char separator : separators) {
+      CsvDialect dialect = options.dialect(separator, hasHeader && isPadded(text, separator));
+      List<String> cells = dialect.firstRow(text);
+      ColumnNames columns =
+          ColumnNames.of(hasHeader ? cells : Collections.nCopies(cells.size(), ""));
+      readings.add(new CsvLayout(line, offset, hasHeader, List.copyOf(title), dialect, columns));
+    }
+    return readings;
+  }
+
+  /** A header with a space beside each separator shows that the author has aligned all cells. */
+  private boolean isPadded(String text, char separator) {
+    List<String> cells = options.dialect(separator, false).firstRow(text);
+    for (int i = 1; i < cells.size(); i++)
+      if (!cells.get(i).startsWith(" ")
+          && !cells.get(i - 1).endsWith(" ")
+          && !cells.get(i).isEmpty()) return false;
+    return cells.size() > 1 && !cells.get(1).isEmpty();
+  }
+
+  private boolean fits(CsvLayout reading) {
+    if (options.columns().isEmpty()) return reading.count(wanted) == wanted.size();
+    int width = options.columns().size();
+    return reading.columns().namedWidth() <= width && width <= reading.columns().names().size();
+  }
+
+  /** A line without any separator is a table of one column. */
+  private CsvLayout only(List<CsvLayout> fitting) {
+    List<CsvLayout> split = fitting.stream().filter(it -> it.columns().names().size() > 1).toList();
+    if (split.size() <= 1) return split.isEmpty() ? fitting.get(0) : split.get(0);
+    throw new InvalidFileException(
+        file,
+        split.get(0).line(),
+        split.stream()
+            .map(reading -> reading.dialect().shown())
+            .collect(
+                Collectors.joining(
+                    " or ", "the separator can be ", ". Name it with --separator.")));
+  }
+
+  private CsvLayout checked(CsvLayout found) {
+    CsvLayout layout =
+        options.columns().isEmpty() ? found : found.with(ColumnNames.of(options.columns()));
+    if (layout.count(wanted) < wanted.size()) throw lacksColumn(layout, "--columns has");
+    Map<String, Integer> columns = new HashMap<>();
+    for (int column : layout.columns().columns().toArray()) {
+      String name = layout.columns().nameOf(column);
+      int first = columns.computeIfAbsent(name, none -> column);
+      if (first != column)
+        throw new InvalidFileException(
+            file,
+            layout.line(),
+            "the columns %d and %d have the name '%s'. Name all columns with --columns A,B,C."
+                .formatted(first + 1, column + 1, new Excerpt(name)));
+    }
+    return layout;
+  }
+
+  private InvalidFileException notFound(List<CsvLayout> tried) {
+    if (tried.isEmpty())
+      return new InvalidFileException(
+          file,
+          options
+              .headerLine()
+              .filter(line -> line > 0)
+              .map(line -> "has no header in line " + line + ".")
+              .orElse("is empty."));
+    CsvLayout nearest =
+        Collections.max(
+            tried,
+            Comparator.<CsvLayout>comparingLong(reading -> reading.count(wanted))
+                .thenComparingInt(reading -> reading.columns().names().size()));
+    if (options.columns().isEmpty()) return lacksColumn(nearest, "The line has");
+    return new InvalidFileException(
+        file,
+        nearest.line(),
+        ("the line has %d cells, and --columns has %d names. If the header is in another"
+                + " line, name it with --header-line.")
+            .formatted(nearest.columns().names().size(), options.columns().size()));
+  }
+
+  private InvalidFileException lacksColumn(CsvLayout layout, String subject) {
+    ColumnNames columns = layout.columns();
+    String missing =
+        wanted.stream().filter(it -> columns.find(it).isEmpty()).findFirst().orElseThrow();
+    return new InvalidFileException(
+        file,
+        layout.line(),
+        ("no column has the name '%s'. %s %s. See the options --separator, --quotes, --header-line"
+                + " and --columns.")
+            .formatted(
+                new Excerpt(missing),
+                subject,
+                ColumnNames.shown(columns.columns().mapToObj(columns::nameOf).toList())));
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * The lines of an export: their writer and their reader.
- *
- * <p>Main types: {@link io.gramme.cli.lines.ExportLines}, {@link io.gramme.cli.lines.ExportReader}.
- * The reader returns every byte that the writer has received, and rejects a field that it does not
- * know.
- */
-package io.gramme.cli.lines;
