@@ -75,7 +75,7 @@ public final class RingCommands {
                       : new NodeSession(session.client(), parsed.first(), session.console());
               return create(first, parsed.arguments());
             },
-            tree -> tree.path("done").asText().lines().toList())
+            Action::confirmation)
         .withExample("create h1:8098 h2:8098 h3:8098");
   }
 

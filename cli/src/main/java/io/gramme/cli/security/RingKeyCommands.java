@@ -1,6 +1,5 @@
 package io.gramme.cli.security;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.session.Action;
 import io.gramme.cli.session.Action.Option;
@@ -67,13 +66,9 @@ public final class RingKeyCommands {
                     session,
                     "rotate",
                     NodeSession.document().put("finish", parsed.has(FINISH.name()))),
-            RingKeyCommands::sentences)
+            Action::confirmation)
         .withExample("secure rotate --finish")
         .with(FINISH);
-  }
-
-  private static List<String> sentences(JsonNode tree) {
-    return tree.path("done").asText().lines().toList();
   }
 
   private static NodeResponse post(NodeSession session, String name, ObjectNode document)

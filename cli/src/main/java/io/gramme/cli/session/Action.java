@@ -268,8 +268,8 @@ public record Action(
         name, summary, examples, arguments, options, handler, formatter, loop, List.of(all));
   }
 
-  /** Returns the sentence in which a node confirms a change. */
+  /** Returns the lines in which a node confirms a change. */
   public static List<String> confirmation(JsonNode tree) {
-    return List.of(tree.path("done").asText("Done."));
+    return tree.path("done").asText("Done.").lines().toList();
   }
 }
