@@ -56,14 +56,14 @@ class FeedCopiesTest {
   }
 
   @Test
-  void restoreOfDirectoryWarnsOnlyOfFeedsAndKeepsTheFormat() {
+  void restoreOfDirectoryWarnsOnlyOfFeeds() {
     Path data = folder.resolve("data");
 
     RestoreRun run =
         run(source, "restore", "--whole-cluster", "--from", source.backups(), "--data", data);
 
     assertThat(run.err()).contains("change feeds receive 410").doesNotContain("consistent");
-    assertThat(data.resolve("identity")).content().startsWith("format=4\n");
+    assertThat(data.resolve("identity")).content().startsWith("format=5\n");
   }
 
   private static void assertCopied(RestoreRun run, LocalRing ring) throws Exception {
