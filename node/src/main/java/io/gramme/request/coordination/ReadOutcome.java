@@ -1,6 +1,5 @@
 package io.gramme.request.coordination;
 
-import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.Siblings;
@@ -28,11 +27,19 @@ public sealed interface ReadOutcome {
    * @param context covers all siblings, also those that last-write-wins hides
    * @param holders fallbacks, or new primaries of a moving partition, that returned versions which
    *     the other primaries lack
+   * @param withHidden the siblings for a reader that receives no context: with the surplus twins,
+   *     and as {@link Reconciliation#forReader} shows them
    */
-  record Found(Siblings siblings, Context context, List<NodeId> holders) implements ReadOutcome {
+  record Found(Siblings siblings, Context context, List<NodeId> holders, Siblings withHidden)
+      implements ReadOutcome {
 
     public Found {
       holders = List.copyOf(holders);
+    }
+
+    /** Versions that hide no other one. */
+    public Found(Siblings siblings, Context context, List<NodeId> holders) {
+      this(siblings, context, holders, siblings);
     }
 
     /** Versions that primaries store. */
@@ -43,14 +50,6 @@ public sealed interface ReadOutcome {
     /** The outcome with another form of the same versions. */
     public Found showing(Siblings shown) {
       return new Found(shown, context, holders);
-    }
-
-    /** The siblings for a reader that receives no context, see {@link Reconciliation#forReader}. */
-    public Siblings withHidden() {
-      if (siblings.size() > 1 || siblings.dataType().isPresent()) return siblings;
-      // The context of a consistent key names only its revision.
-      boolean hasDots = Ballots.ballotOf(siblings) == 0 && context.seen().covers(siblings.seen());
-      return hasDots ? siblings.newestFor(context.seen()) : siblings;
     }
 
     /** The token for reads that must not return less. */
@@ -77,7 +76,8 @@ public sealed interface ReadOutcome {
     @Override
     public ReadOutcome asOf(long nowMillis) {
       Siblings then = siblings.asOf(nowMillis);
-      return then == siblings ? this : showing(then);
+      Siblings all = withHidden == siblings ? then : withHidden.asOf(nowMillis);
+      return then == siblings && all == withHidden ? this : new Found(then, context, holders, all);
     }
   }
 

@@ -214,8 +214,11 @@ public sealed interface ReadRound
             : notFound();
       Reconciliation rule = progress.plan().policy().reconciliation();
       Siblings merged = rule.resolve(stored);
-      Context context = new Context(rule.forReader(stored).context(), fastest().value());
-      return finish(merged, new ReadOutcome.Found(merged.distinct(), context, progress.holders()));
+      Siblings withHidden = rule.forReader(stored);
+      Context context = new Context(withHidden.context(), fastest().value());
+      return finish(
+          merged,
+          new ReadOutcome.Found(merged.distinct(), context, progress.holders(), withHidden));
     }
 
     private Step<ReadRound, ReadEffect> notFound() {

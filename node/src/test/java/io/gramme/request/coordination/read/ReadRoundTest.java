@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Dot;
 import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.ImportWriter;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
+import io.gramme.core.causality.RequestEntries;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
+import io.gramme.core.causality.VersionVector;
+import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Tombstone;
 import io.gramme.core.quorum.Requirement;
@@ -66,9 +70,33 @@ class ReadRoundTest extends ReadRoundFixture {
     answer(ANN, OTHER);
     answer(BOB, NEW);
     Context ofBoth = new Context(OTHER.merge(NEW).seen(), "ann");
-    assertThat(step.effects()).containsExactly(new Reply(new ReadOutcome.Found(OTHER, ofBoth)));
+    Siblings withHidden = OTHER.newestFor(ofBoth.seen());
+    assertThat(step.effects())
+        .containsExactly(new Reply(new ReadOutcome.Found(OTHER, ofBoth, List.of(), withHidden)));
     answer(CAT, OTHER);
     assertThat(step.effects()).containsExactly(new Repair(BOB, OTHER, false));
+  }
+
+  @Test
+  void importAfterReadReplacesBothTwins() {
+    WriteIdentity request = WriteIdentity.first(HybridTime.ofMillis(10), 7L << 40);
+    answer(ANN, twin(1, request));
+    answer(BOB, twin(2, request.repeated()));
+    var found = (ReadOutcome.Found) ((Reply) step.effects().get(0)).outcome();
+    assertThat(found.siblings()).isEqualTo(twin(1, request));
+
+    ImportWriter writer = new ImportWriter(9, 1);
+    VersionVector past = writer.past(found.withHidden());
+    Siblings imported =
+        Siblings.of(writer.version(0, HybridTime.ofMillis(20), past, new Tombstone()));
+
+    assertThat(twin(1, request).merge(imported)).isEqualTo(imported);
+    assertThat(twin(2, request.repeated()).merge(imported)).isEqualTo(imported);
+  }
+
+  private static Siblings twin(long writerId, WriteIdentity request) {
+    RequestEntries own = RequestEntries.NONE.with(request, new Dot(writerId, 1), false);
+    return Siblings.of(version(writerId, 10, VersionVector.EMPTY.withRequests(own), "milk"));
   }
 
   @Test
