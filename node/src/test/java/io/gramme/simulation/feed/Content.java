@@ -45,12 +45,12 @@ final class Content {
     return "%s stores %s and %d hints".formatted(machine.id, records, machine.hints().size());
   }
 
-  /** The values of each key at the owner of its partition. */
+  /** The values of each key at the owner of its partition, without the surplus twins. */
   List<Set<String>> values() {
     Ring ring = world.members.latestRing();
     return keys.stream()
         .map(key -> world.members.get(ring.owner(ring.partitionOf(key))).record(key).siblings())
-        .map(Messages::valuesOf)
+        .map(stored -> Messages.valuesOf(stored.distinct()))
         .toList();
   }
 
