@@ -109,7 +109,7 @@ class ClusterSimulationTest {
   @Test
   void runsSelectedFaultsOnSelectedKindsOfKeys() {
     World world =
-        World.of(Scenario.of(3).nodes(5).faults(Fault.KILL, Fault.SPLIT, Fault.CHANGE_MEMBERS));
+        World.of(Scenario.of(4).nodes(5).faults(Fault.KILL, Fault.SPLIT, Fault.CHANGE_MEMBERS));
     world.add(new ValueClients(world), new ConsistentClients(world), new FeedClients(world));
     Verdict verdict = world.runUntilHealed();
     assertThat(verdict.violation()).isEmpty();

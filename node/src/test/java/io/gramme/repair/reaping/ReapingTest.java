@@ -13,6 +13,7 @@ import io.gramme.core.causality.Version;
 import io.gramme.core.causality.VersionVector;
 import io.gramme.core.model.Expiry;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.model.ReapMark;
 import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
 import io.gramme.platform.admission.FreeAdmission;
@@ -26,6 +27,7 @@ import io.gramme.replica.vnode.TestNodes;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -83,6 +85,7 @@ class ReapingTest extends TwoReplicasFixture {
   /** Starts the reaper of ann, and the actors on which it depends. */
   private void start(long hintsOfBob) {
     kit.spawn(hints(BOB, hintsOfBob), HintBuffers.PATH);
+    kit.spawn(ReapMarks.create(BOB, new MarkDisk()), ReapMarks.PATH);
     startAntiEntropy();
     setPeers(true);
     var expiry = new NodeSettings.ExpirySettings(Duration.ofSeconds(1), Duration.ZERO, 16);
@@ -93,7 +96,11 @@ class ReapingTest extends TwoReplicasFixture {
         new RunningReaps.Dependencies(
             antiEntropy.narrow(),
             RunningReaps.Members.in(
-                kit.system(), ANN, ann, kit.spawn(hints(ANN, 0)), kit.system().ignoreRef()),
+                kit.system(),
+                ANN,
+                ann,
+                kit.spawn(hints(ANN, 0)),
+                kit.spawn(ReapMarks.create(ANN, new MarkDisk()))),
             new NodeSettings.TombstoneSettings(
                 Duration.ofMillis(1), Duration.ofMillis(1), Duration.ofMillis(500), 16, 8),
             ReapSchedule.Capacity.of(2, 256 << 20),
@@ -109,6 +116,26 @@ class ReapingTest extends TwoReplicasFixture {
     var reaper = new WorkerActor.Ref<>(kit.spawn(actor));
     reaper.tellRing(ring());
     reaper.tellPeers(peers(true));
+  }
+
+  private static final class MarkDisk implements ReapMarks.Disk {
+    private ReapMark mark = ReapMark.NEW;
+
+    @Override
+    public boolean isCompared() {
+      return true;
+    }
+
+    @Override
+    public Optional<ReapMark> store(ReapMark higher) {
+      mark = mark.merge(higher);
+      return Optional.of(mark);
+    }
+
+    @Override
+    public long ringEpoch() {
+      return 1;
+    }
   }
 
   private static Behavior<HintProtocol.Command> hints(NodeId node, long count) {
