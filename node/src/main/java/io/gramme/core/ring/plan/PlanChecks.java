@@ -146,7 +146,7 @@ record PlanChecks(
     return new PlanProblem(
         Kind.STILL_MOVING,
         what + ": wait for it, or force the plan if a lost node prevents the end of the transfers",
-        "unfinished transfers start again, and a node with newer transfer marks than this one may"
+        "unfinished transfers start again, and a node with newer transfer progress than this one may"
             + " miss writes");
   }
 
