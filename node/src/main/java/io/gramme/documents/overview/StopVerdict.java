@@ -1,21 +1,17 @@
 package io.gramme.documents.overview;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Whether an operator can stop a member now.
  *
  * @param canStopWithFailures whether the only reasons are failures that every stop of the member
- *     causes; empty from an earlier version
+ *     causes
  * @param reasons the sentences against a stop
  */
 public record StopVerdict(
-    boolean canStop,
-    Optional<Boolean> canStopWithFailures,
-    List<String> reasons,
-    List<String> warnings) {
+    boolean canStop, boolean canStopWithFailures, List<String> reasons, List<String> warnings) {
 
   public StopVerdict {
     reasons = List.copyOf(reasons);
@@ -24,9 +20,7 @@ public record StopVerdict(
 
   /** The verdict for an operator who accepts the failures that every stop causes. */
   public StopVerdict acceptingFailures() {
-    return canStopWithFailures.orElse(false)
-        ? new StopVerdict(true, canStopWithFailures, List.of(), reasons)
-        : this;
+    return canStopWithFailures ? new StopVerdict(true, true, List.of(), reasons) : this;
   }
 
   /** A copy with one more reason against a stop. */

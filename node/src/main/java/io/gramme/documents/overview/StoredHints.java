@@ -11,8 +11,7 @@ import java.util.Map;
  * @param bytesLimit 0 if it is unknown
  * @param targets by the id of the target
  * @param pendingRanges the number of partitions that need a range repair
- * @param repairTargets the ids of the members that need these repairs; empty from version 0.2.0 and
- *     earlier
+ * @param repairTargets the ids of the members that need these repairs
  * @param isCounting whether the member still counts the hints of earlier starts
  */
 public record StoredHints(
@@ -42,10 +41,7 @@ public record StoredHints(
 
   /** Whether hints or range repairs may wait for a member. */
   public boolean waitFor(String id) {
-    return isCounting
-        || target(id).hints() > 0
-        || repairTargets.contains(id)
-        || pendingRanges > 0 && repairTargets.isEmpty();
+    return isCounting || target(id).hints() > 0 || repairTargets.contains(id);
   }
 
   /** The hints for a member. */

@@ -16,11 +16,9 @@ import java.util.stream.Stream;
  * The conditions of the nodes, as the serving members see them. They differ if a connection fails.
  *
  * @param serving the members whose replicas are available
- * @param partitions the number of partitions of the ring
  * @param withoutVote for some members, the partitions in which they have not enrolled
  */
-record MemberViews(
-    List<MemberState> serving, int partitions, Map<NodeId, Set<Integer>> withoutVote) {
+record MemberViews(List<MemberState> serving, Map<NodeId, Set<Integer>> withoutVote) {
 
   /** Each view needs a forecast. Those with the fewest reachable nodes count. */
   private static final int MAX_VIEWS = 16;
@@ -28,9 +26,7 @@ record MemberViews(
   /** The views after a member has stopped. */
   MemberViews without(NodeId node) {
     return new MemberViews(
-        serving.stream().filter(each -> !each.id().equals(node.value())).toList(),
-        partitions,
-        withoutVote);
+        serving.stream().filter(each -> !each.id().equals(node.value())).toList(), withoutVote);
   }
 
   /** The ids of the serving members. */
@@ -63,7 +59,7 @@ record MemberViews(
   private Map<NodeId, Set<Integer>> unverified() {
     Map<NodeId, Set<Integer>> all = new HashMap<>();
     for (MemberState member : serving) {
-      Set<Integer> some = member.report().unverified().among(partitions);
+      Set<Integer> some = Set.copyOf(member.report().unverified().numbers());
       if (!some.isEmpty()) all.put(new NodeId(member.id()), some);
     }
     return all;

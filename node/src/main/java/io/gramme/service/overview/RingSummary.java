@@ -111,8 +111,7 @@ final class RingSummary {
   /** The conditions of the nodes, as the serving ones among these members see them. */
   MemberViews views(List<MemberState> members) {
     List<MemberState> serving = members.stream().filter(MemberState::isServing).toList();
-    return new MemberViews(
-        serving, ring.partitions(), votes.map(all -> all.withoutVote(serving)).orElse(Map.of()));
+    return new MemberViews(serving, votes.map(all -> all.withoutVote(serving)).orElse(Map.of()));
   }
 
   /** The availability of the replicas, and its effect on requests. */

@@ -2,9 +2,7 @@ package io.gramme.documents.overview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class MemberReportTest {
@@ -13,17 +11,6 @@ class MemberReportTest {
   void reportWithoutFieldsIsEmpty() {
     assertThat(Reports.of(Map.of())).isEqualTo(MemberReport.NONE);
     assertThat(Reports.of(Map.of("figures", Map.of("uptime_seconds", 0))).isEmpty()).isFalse();
-  }
-
-  @Test
-  void anyPartitionMayBeUnverifiedWhenEarlierVersionOnlyCountsThem() {
-    assertThat(unverified(Map.of("partitions", 1))).containsExactlyInAnyOrder(0, 1, 2, 3);
-    assertThat(unverified(Map.of("partitions", 1, "numbers", List.of(2)))).containsExactly(2);
-    assertThat(unverified(Map.of())).isEmpty();
-  }
-
-  private static Set<Integer> unverified(Map<String, ?> fields) {
-    return Reports.of(Map.of("unverified", fields)).unverified().among(4);
   }
 
   @Test

@@ -100,7 +100,7 @@ class BucketSentencesTest {
     assertThat(three.problem("replicas_unfilled").severity()).isEqualTo(Severity.INFO);
     StopVerdict check = three.document().stopCheck();
     assertThat(check.reasons()).isNotEmpty().allMatch(it -> it.contains("bucket cache"));
-    assertThat(check.canStopWithFailures()).contains(false);
+    assertThat(check.canStopWithFailures()).isFalse();
     three.reporting("bob", "raised_buckets", List.of());
     assertThat(three.document().stopCheck().canStop()).isTrue();
   }
@@ -246,10 +246,10 @@ class BucketSentencesTest {
   void stopNeedsConsentWhenBucketAlwaysNeedsMember() {
     StopVerdict check = three.with(bucket("orders"), Map.of("w", 3)).document().stopCheck();
     assertThat(check.canStop()).isFalse();
-    assertThat(check.canStopWithFailures()).contains(true);
+    assertThat(check.canStopWithFailures()).isTrue();
     assertThat(check.reasons())
         .containsExactly("Without ann, writes fail for all keys in bucket orders (w 3).");
-    assertThat(three.down("cat").document().stopCheck().canStopWithFailures()).contains(false);
+    assertThat(three.down("cat").document().stopCheck().canStopWithFailures()).isFalse();
   }
 
   @Test

@@ -45,7 +45,6 @@ class SettledCheckTest {
       'hints':{'targets':{'cat':{'hints':1}}} | 0
       'hints':{'pending_ranges':2,'repair_targets':['ann']} | 1
       'hints':{'pending_ranges':2,'repair_targets':['cat']} | 0
-      'hints':{'pending_ranges':2} | 1
       'hints':{'counting':true} | 1
       """)
   void waitsOnlyForWhatConcernsThisNode(String report, int reasons) {

@@ -38,7 +38,7 @@ record LatencyFindings(ClusterState cluster) {
   }
 
   private static boolean isSlow(MemberState member) {
-    long limit = FACTOR * member.report().latency().micros();
+    long limit = FACTOR * member.report().latency().targetMicros();
     return currentMicros(member) > limit
         && latestMicros(member, STEPS_OF_MINUTE).filter(micros -> micros > limit).count()
             >= MIN_SLOW_STEPS;
@@ -64,7 +64,7 @@ record LatencyFindings(ClusterState cluster) {
             "The p99 latency of %s reaches %,.0f ms; the target is %,.0f ms.",
             slowest.id(),
             currentMicros(slowest) / MICROS_PER_MILLI,
-            slowest.report().latency().micros() / MICROS_PER_MILLI),
+            slowest.report().latency().targetMicros() / MICROS_PER_MILLI),
         advice(slowest.report().latency()) + "Show the slow requests:",
         cluster.commandLine().commandAt(slowest, "slow"));
   }

@@ -7,7 +7,6 @@ import io.gramme.documents.overview.StoredHints;
 import io.gramme.service.overview.findings.FailingRequests.Affected;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
@@ -126,7 +125,6 @@ public record StopCheck(
         passingReasons(new ExperienceFindings(cluster).problems(), MemberState::hintsWaiting);
     List<String> reasons = reasons(passing);
     boolean canStopWithFailures = without.equals(unavoidable) && passing.isEmpty();
-    return new StopVerdict(
-        reasons.isEmpty(), Optional.of(canStopWithFailures), reasons, warnings());
+    return new StopVerdict(reasons.isEmpty(), canStopWithFailures, reasons, warnings());
   }
 }

@@ -114,9 +114,8 @@ class ExperienceFindingsTest {
     "fast again,             400 400 400 5 5 5,                   false",
     "slow over a minute ago, 400 400 5 5 5 5 5 5 5 5 5 5 5 400,   false"
   })
-  void latencyIsProblemWhileItStaysFarAboveDefaultTarget(
-      String name, String millis, boolean isSlow) {
-    assertThat(findings(slow(millis, Map.of())).sentence())
+  void latencyIsProblemWhileItStaysFarAboveTarget(String name, String millis, boolean isSlow) {
+    assertThat(findings(slow(millis, Map.of("target_micros", 50_000))).sentence())
         .isEqualTo(isSlow ? " Requests are slow at ann." : "");
   }
 
