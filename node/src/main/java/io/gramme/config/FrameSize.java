@@ -6,8 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The size of the largest frame to another node. A larger message travels in parts, which is slow,
- * and which earlier versions cannot receive.
+ * The size of the largest frame to another node. A larger message travels in parts, which is slow.
  *
  * <p>If the operator does not set it, it follows the limits of values and objects, up to an eighth
  * of the largest heap: the transport keeps some buffers of this size.

@@ -6,27 +6,26 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * {@code GET /internal/self}: the response of a node to a probe.
+ * {@code GET /internal/self}: the response of a node to a probe. A node also reads that of a
+ * version before 0.6.0, to reject it by name. Such a response lacks further fields.
  *
  * @param ringEpoch 0 without a ring. It is absent until the node has read its journal, so that
  *     other nodes do not count it as one without a ring
  * @param ringRoot fixed at the creation of its ring
- * @param ringFounders what distinguishes rings with the same root, which released versions create
- * @param ringId the identity of its ring; absent while it knows none, and for a released version
+ * @param ringFounders what distinguishes rings with the same root, which versions up to 0.4.0 have
+ *     created
+ * @param ringId the identity of its ring; absent while it knows none
  * @param newRingReplicas the replicas of a ring that it would create; absent if it has a ring
  * @param formats the numbers of the formats {@code wire} and {@code disk}, and 1 for each feature.
  *     A later version can add values of other types
- * @param version of its program; empty for the first release
+ * @param version of its program
  * @param membership its state as a member
  * @param tls absent without a certificate
  * @param clockMillis its wall clock, in milliseconds since 1970
  * @param clockJumpMillis the difference between its wall clock and the time that it uses
- * @param clockConfirmed whether a majority of the members has confirmed that time; absent for an
- *     earlier version
- * @param operatorPort 0 without such a port, and absent for a version that has none. No ring state
- *     contains it, because earlier versions reject unknown fields there
- * @param pbPort its port for Protocol Buffers; 0 if it is not open, and absent for a version that
- *     has none
+ * @param clockConfirmed whether a majority of the members has confirmed that time; absent for 0.6.0
+ * @param operatorPort 0 without such a port; absent before {@link #with}
+ * @param pbPort its port for Protocol Buffers; 0 if it is not open
  * @param access absent if the node has counted nothing that the sender may read
  */
 public record NodeSelf(
@@ -50,8 +49,7 @@ public record NodeSelf(
     Optional<AccessCounts> access) {
 
   /**
-   * The node in its Pekko cluster. All fields are absent until its actors run, and earlier versions
-   * omit some.
+   * The node in its Pekko cluster. All fields are absent until its actors run.
    *
    * @param address of its actors
    * @param clusterId empty if it is in no cluster

@@ -26,10 +26,7 @@ public record Plan(
     List<String> risks,
     List<String> warnings) {
 
-  /**
-   * The first words of each sentence about the guarantee of consistent types. Released commands
-   * look for them.
-   */
+  /** The first words of each sentence about the guarantee of consistent types. */
   public static final String CONSISTENT_TYPES = "consistent types";
 
   /** The transfer of one replica. */

@@ -10,7 +10,7 @@ import java.util.Optional;
  * that joins.
  *
  * @param charter a ring snapshot in Base64
- * @param founders the end of that snapshot, which released versions would reject in the charter
+ * @param founders the end of that snapshot, in a field of its own, as 0.6.0 sends and reads it
  * @param newcomer the node that joins
  * @param replaces the member that it replaces
  */

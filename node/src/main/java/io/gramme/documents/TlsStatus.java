@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param encryptedPeers the peers to which the node sends only TLS
  * @param peers the other members of its ring
  * @param ringKeys absent with an own CA
- * @param closed whether its settings forbid lower levels; absent for an earlier version
+ * @param closed whether its settings forbid lower levels; absent for 0.6.0
  */
 public record TlsStatus(
     String level,

@@ -15,7 +15,7 @@ import java.util.Map;
 /** The results of single keys in a batch or a query: their responses as JSON. */
 public record KeyResults(KeyDocument keys) {
 
-  /** Released clients treat a text with this beginning as a request that has changed nothing. */
+  /** To a client of 0.6.0, a text with this beginning means that nothing has changed. */
   private static final Response NOT_BEGUN =
       Response.overloaded("overloaded: the batch has ended before this key; send the key again");
 

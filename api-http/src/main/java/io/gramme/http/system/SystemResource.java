@@ -68,7 +68,7 @@ public final class SystemResource {
   /** {@code /ping}: 200 while the node responds. */
   public DeferredResponse ping(Request request) {
     Response ok = new Response(200, Response.HTML, List.of(), Blob.utf8("OK"));
-    // The header shows that the node has checked it. Earlier versions ignore it.
+    // The header shows that the node has checked the recipient.
     return DeferredResponse.now(
         request.header(Recipient.HEADER).map(named -> ok.with(Recipient.HEADER, named)).orElse(ok));
   }

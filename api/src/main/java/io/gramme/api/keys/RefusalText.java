@@ -98,7 +98,7 @@ public record RefusalText(Refusal refusal) {
   }
 
   /**
-   * Released clients repeat a request whose text begins with "disk error", so the cause comes last.
+   * Clients of 0.6.0 repeat a request whose text begins with "disk error", so the cause comes last.
    */
   private String mayBeApplied(String request) {
     String cause =
@@ -108,7 +108,7 @@ public record RefusalText(Refusal refusal) {
     return "the " + request + " may have been applied; read the value before you retry" + cause;
   }
 
-  /** Released clients recognize this refusal by its first words. */
+  /** Clients of 0.6.0 recognize this refusal by its first words. */
   private static String tokenUnsatisfied(List<NodeId> silent) {
     if (silent.isEmpty())
       return "token unsatisfied: all replicas have responded, and none has the write; if the ring has lost it, read without the token, which passes after gramme.tombstones.grace";

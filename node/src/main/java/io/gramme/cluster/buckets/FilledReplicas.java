@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public record FilledReplicas(Map<Scope, Integer> counts) {
 
-  /** The knowledge of a node that has not read its catalog, and of earlier versions. */
+  /** The knowledge of a node that has not read its catalog, and of old backups. */
   public static final FilledReplicas UNKNOWN = new FilledReplicas(Map.of());
 
   public FilledReplicas {

@@ -6,10 +6,8 @@ import io.gramme.core.model.NodeId;
  * The clocks of another node, relative to the uptime of this process.
  *
  * @param wallOffsetMillis time of the peer's machine minus the uptime of this process
- * @param jumpMillis difference between the peer's machine clock and its {@link SteadyClock}; 0 from
- *     an earlier version
- * @param isConfirmed whether a majority has confirmed the peer's time; false from an earlier
- *     version
+ * @param jumpMillis difference between the peer's machine clock and its {@link SteadyClock}
+ * @param isConfirmed whether a majority has confirmed the peer's time; false from 0.6.0
  */
 public record PeerClock(NodeId node, long wallOffsetMillis, long jumpMillis, boolean isConfirmed) {
 

@@ -52,7 +52,7 @@ public final class RenewedVersion {
   /**
    * The winner among siblings, renewed as far as another copy of its write was. Copies have equal
    * times but different dots, so the winner need not be the one that a client has renewed. The
-   * order of versions stays, and with it the winner at nodes of earlier releases.
+   * order of versions stays.
    */
   static Version withRenewalsOf(List<Version> siblings, Version winner) {
     Version longest = winner;

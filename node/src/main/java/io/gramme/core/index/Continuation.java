@@ -14,8 +14,6 @@ import java.util.Optional;
 public record Continuation(TermEntry after, TermOrder order) {
 
   private static final int ASCENDING = 1;
-
-  /** Earlier versions reject this format, and so do not continue in the wrong direction. */
   private static final int DESCENDING = 2;
 
   /** A position in ascending order. */

@@ -66,7 +66,7 @@ public record TermRange(IndexName index, Term from, Term to, TermOrder order) {
     return exists && contains(entry) ? List.of(entry) : List.of();
   }
 
-  /** Omits the order, which a message has at its end for the sake of earlier versions. */
+  /** Omits the order, which a message has at its end, where 0.6.0 reads it. */
   public void writeTo(ByteWriter out) {
     out.writeBlob(index.bytes()).writeBlob(from.bytes()).writeBlob(to.bytes());
   }

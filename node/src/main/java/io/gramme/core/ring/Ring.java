@@ -192,8 +192,7 @@ public final class Ring {
 
   /**
    * The stamp of the participants, which grows whenever a node stops being one. It is above all
-   * stamps of partitions, so that messages have one field for both, and the fences of 0.4.0 accept
-   * it.
+   * stamps of partitions, so that messages have one field for both.
    */
   public long participantsStamp() {
     int leaving = participants.size() - version().members().size();

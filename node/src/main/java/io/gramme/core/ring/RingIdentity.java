@@ -34,7 +34,7 @@ public record RingIdentity(RingId root, String founders) {
 
   private static final String END_OF_RESTORED_ROOT = "00000002";
 
-  /** All open identities share this last founder, so version 0.5.0 merges them in the same way. */
+  /** The last founder of every open identity, also in journals and in version 0.6.0. */
   private static final String OPEN = ",ffffffffffffffff";
 
   /** Histories that more restores separate count as unrelated. */

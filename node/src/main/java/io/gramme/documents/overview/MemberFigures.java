@@ -3,8 +3,7 @@ package io.gramme.documents.overview;
 import java.util.Optional;
 
 /**
- * The numbers that the overview shows for a member. A member that does not respond has none, and an
- * earlier version has fewer.
+ * The numbers that the overview shows for a member. A member that does not respond has none.
  *
  * @param readsPerSecond the average of the last minute, as are the other figures of requests
  * @param clockSkewMillis the difference between its clock and those of the others

@@ -9,7 +9,6 @@ import java.util.List;
  * current.
  *
  * @param stepSeconds the time between two elements; only an overview states it
- * @param errorsPerSecond empty from an earlier version
  */
 public record RequestHistory(
     @JsonInclude(Include.NON_DEFAULT) long stepSeconds,

@@ -34,7 +34,7 @@ public final class ControlMessageSerializer extends SerializerWithStringManifest
             });
   }
 
-  /** The identifier of Pekko's serializer, which released nodes write and read. */
+  /** The identifier of Pekko's serializer, which version 0.6.0 writes and reads. */
   @Override
   public int identifier() {
     return cbor.identifier();

@@ -28,7 +28,7 @@ public record CommandGuard(ThisNode node, Fences fences) {
       return Optional.of(Reason.RING_CHANGED);
     if (command instanceof Merge merge && isMisdirectedHint(merge))
       return Optional.of(Reason.RING_CHANGED);
-    // Earlier versions read no new reason, and repeat a fence after any.
+    // Version 0.6.0 reads no new reason, and has the same meaning for this one after a fence.
     if (command instanceof Fence && fences.awaitsHints(node.id()))
       return Optional.of(Reason.HINTS_FULL);
     return refusalOfStamp(command.partition(), command.stamp());

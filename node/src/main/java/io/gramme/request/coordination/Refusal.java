@@ -13,7 +13,7 @@ import java.util.Optional;
 /** The reason why a request failed, as the client receives it. */
 public sealed interface Refusal {
 
-  /** Nodes exchange this text, and released clients recognize its first words. */
+  /** Nodes exchange this text, and clients of 0.6.0 recognize its first words. */
   String NO_COORDINATOR = "no node that may coordinate writes of this key can be reached";
 
   /** Why a node that stops is {@link NotReady} for a forwarded request. */

@@ -24,10 +24,7 @@ public record RecordBatch(List<Item> items, List<Long> revisions) {
   /** Maximum number of records in a batch. */
   public static final int MAX_ITEMS = 1_024;
 
-  /**
-   * The records for one slice of admission control. It is the maximum for conditional batches, and
-   * up to version 0.4.0 for all.
-   */
+  /** The records for one slice of admission control. It is the maximum for conditional batches. */
   public static final int SLICE_ITEMS = 64;
 
   /**

@@ -27,7 +27,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * The binary formats of {@link CoordinationProtocol}. A message that gains a field gets a new
- * letter. Earlier releases have used {@code w} and {@code W}.
+ * letter. {@code w} and {@code W} are taken: version 0.6.0 still reads them.
  */
 public final class CoordinationSerializer extends BinarySerializer {
 
