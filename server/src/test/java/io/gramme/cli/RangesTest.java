@@ -192,7 +192,11 @@ class RangesTest {
     ring.change(ObjectRequest.of("DELETE", behindTombstone).with("X-Riak-Vclock", context));
     ring.configure(path, "'allow_mult':false");
 
-    Network network = new Network(it -> !lost.isEmpty() && it.path().contains(lost));
+    // Without the confirmation of its deletes, the command must not succeed.
+    Network network =
+        new Network(
+            it ->
+                !lost.isEmpty() && it.path().contains(lost) && !it.path().contains("confirm=true"));
     run(network, "empty", bucket, "--type", "siblings", "--yes", "--reset-properties");
     assertThat(run(network, "count", bucket, "--type", "siblings").out()).isEqualTo("0\n");
   }
