@@ -18,6 +18,7 @@ import io.gramme.core.model.Payload;
 import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
 import io.gramme.request.consensus.Condition;
+import io.gramme.request.consensus.ConditionalWrite;
 import io.gramme.request.consensus.Decision;
 import io.gramme.request.consensus.KeyOperation;
 import io.gramme.request.coordination.ReadOptions;
@@ -28,7 +29,7 @@ import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.request.coordination.read.ReadTargets;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.data.KeyValue;
-import io.gramme.service.data.RenewalOutcome;
+import io.gramme.service.data.WeakConditions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -169,8 +170,15 @@ public final class MemoryStore implements KeyValue {
 
   /** The store extends no lifetime. */
   @Override
-  public CompletionStage<RenewalOutcome> renew(Key key, ReadOptions reading, WriteOptions options) {
-    return get(key, reading).thenApply(read -> new RenewalOutcome(read, Optional.empty()));
+  public CompletionStage<ReadOutcome> renew(Key key, ReadOptions reading, WriteOptions options) {
+    return get(key, reading);
+  }
+
+  /** The one replica has no rival rounds. */
+  @Override
+  public CompletionStage<WriteOutcome> writeIf(
+      Key key, ConditionalWrite write, ReadOptions reading, WriteOptions options) {
+    return new WeakConditions(this, key, write, options).perform(reading);
   }
 
   /** The one replica has all that a read returns. */
@@ -181,7 +189,7 @@ public final class MemoryStore implements KeyValue {
   }
 
   @Override
-  public boolean allowsRenewedVersions(Key key) {
+  public boolean isLastWriteWins(Key key) {
     return false;
   }
 

@@ -5,6 +5,7 @@ import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.vnode.Voters;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import io.gramme.request.consensus.ChangeKinds;
 import io.gramme.request.consensus.ConsensusHost;
 import io.gramme.request.consensus.ConsensusProtocol;
@@ -47,7 +48,7 @@ record NodeConsensusHost(
   }
 
   @Override
-  public long highestPromise(int partition) {
+  public Floor highestPromise(int partition) {
     return voters.highestPromise(partition);
   }
 

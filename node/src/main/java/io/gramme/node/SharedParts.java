@@ -1,11 +1,13 @@
 package io.gramme.node;
 
+import io.gramme.core.causality.HybridTime;
 import io.gramme.repair.antientropy.LateRecords;
 import io.gramme.replica.vnode.ThisNode;
 import io.gramme.replica.vnode.VerifiedReplicas;
 import io.gramme.replica.vnode.Voters;
 import io.gramme.service.NodeView;
 import io.gramme.storage.DataDirectory;
+import java.util.Optional;
 
 /** The objects that actors of several groups use. Each start of the actors creates them once. */
 record SharedParts(
@@ -33,7 +35,12 @@ record SharedParts(
             ? VerifiedReplicas.allVerified()
             : VerifiedReplicas.noneVerified(),
         votingGate,
-        new Voters(node.id(), directory.permit(), Voters.Limits.DEFAULT, votingGate),
+        new Voters(
+            node.id(),
+            directory.permit(),
+            Voters.Limits.DEFAULT,
+            votingGate,
+            () -> Optional.of(HybridTime.ZERO).filter(any -> view.writesFormat6())),
         new LateRecords(view::catalog));
   }
 }

@@ -138,6 +138,11 @@ public final class NodeView {
     return probeAnswers;
   }
 
+  /** Whether this node may store and send what version 0.6.0 cannot read. */
+  public boolean writesFormat6() {
+    return membersLacking(Feature.FORMAT_6).isEmpty();
+  }
+
   /**
    * The other members that prevent the use of a feature, reachable or not. The latest answers to
    * probes count before the journal has stored them.

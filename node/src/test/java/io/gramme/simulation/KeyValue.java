@@ -5,8 +5,8 @@ import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Payload;
-import io.gramme.core.patch.ChangeTime;
 import io.gramme.request.consensus.Condition;
+import io.gramme.request.consensus.ConditionalWrite;
 import io.gramme.request.consensus.ConsensusPlan;
 import io.gramme.request.consensus.Decision;
 import io.gramme.request.consensus.KeyOperation;
@@ -15,7 +15,6 @@ import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.ReadPlan;
 import io.gramme.request.coordination.Refusal;
-import io.gramme.request.coordination.RenewalPlan;
 import io.gramme.request.coordination.RequestPlanner;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
@@ -76,7 +75,7 @@ public record KeyValue(NodeProcess process) {
     } else if (isConsistent(key)) {
       decide(
           key,
-          new KeyOperation.Write(Condition.NONE, planner(key).ofConsistentWrite(payload, options)),
+          new KeyOperation.Write(Condition.NONE, planner(key).ofProposal(payload, options)),
           options.timeout(),
           it -> callback.accept(it.ofWrite()));
     } else {
@@ -97,21 +96,23 @@ public record KeyValue(NodeProcess process) {
     }
   }
 
-  /** The write of a renewal after its read; empty if no value expires, or if the node has left. */
-  public Optional<RenewalPlan> planRenewal(
-      Key key, Siblings read, WriteOptions options, long untilMillis) {
-    if (!process.machine.isParticipant()) return Optional.empty();
-    var time = new ChangeTime(process.machine.wallMillis(), process.node.clock());
-    return RenewalPlan.of(planner(key), key, read, options, time, untilMillis);
-  }
-
-  public void renew(RenewalPlan plan, Duration timeout, Consumer<Optional<Refusal>> callback) {
-    process.requests.run(
-        MergeCoordinator.renewal(
-            plan.merge(),
-            timeout,
-            io.gramme.request.coordination.Trace.NONE,
-            once(plan.write().key(), callback)));
+  /** Runs a conditional write in an ordinary bucket. */
+  public void writeIf(
+      Key key,
+      ConditionalWrite write,
+      ReadOptions reading,
+      WriteOptions options,
+      Consumer<WriteOutcome> callback) {
+    if (!process.machine.isParticipant()) {
+      process.enqueue(() -> callback.accept(new WriteOutcome.Refused(HAS_LEFT)));
+      return;
+    }
+    var planned =
+        (RequestPlanner.Plan<ConsensusPlan>)
+            ConsensusPlan.ofCondition(
+                planner(key), process.repair.sessions.raised(), key, write, reading, options);
+    process.requests.submit(
+        planned.plan(), options.timeout(), once(key, it -> callback.accept(it.ofWrite())));
   }
 
   /** Stores versions again that a read has returned. */

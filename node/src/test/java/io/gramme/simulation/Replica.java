@@ -16,6 +16,7 @@ import io.gramme.replica.vnode.protocol.TransferProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
 import io.gramme.replica.vnode.protocol.VoteProtocol;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import io.gramme.storage.Loss;
 import io.gramme.storage.commit.WriteFailure;
 import io.gramme.storage.commit.WriteListener;
@@ -214,7 +215,7 @@ public final class Replica implements DamageReporter {
               0,
               partition,
               fences.adopted(partition),
-              0,
+              Floor.NONE,
               losses,
               Long.MAX_VALUE / 2,
               new ReplyTo<>(reply -> {})));
@@ -222,7 +223,8 @@ public final class Replica implements DamageReporter {
   }
 
   private void forgetCeiling(Store store) {
-    store.putVoterEntry(new VoterEntry(0, store.voterEntry().permit()), NO_LISTENER);
+    store.putVoterEntry(
+        new VoterEntry(0, store.voterEntry().horizon(), store.voterEntry().permit()), NO_LISTENER);
     disk.writer.commitNext();
   }
 }

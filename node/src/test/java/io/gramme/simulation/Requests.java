@@ -3,6 +3,7 @@ package io.gramme.simulation;
 import io.gramme.cluster.liveness.Lateness;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.model.NodeId;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import io.gramme.request.consensus.ChangeKinds;
 import io.gramme.request.consensus.ConsensusHost;
 import io.gramme.request.consensus.ConsensusLimits;
@@ -150,7 +151,7 @@ final class Requests implements ConsensusHost, RequestActors<Requests.Actor> {
   }
 
   @Override
-  public long highestPromise(int partition) {
+  public Floor highestPromise(int partition) {
     return process.replica.voters.highestPromise(partition);
   }
 

@@ -5,6 +5,7 @@ import io.gramme.repair.enrolment.Enrolments;
 import io.gramme.replica.vnode.Voters;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import io.gramme.replica.vnode.protocol.VoteProtocol.HighestPromise;
 import java.util.function.Consumer;
 
@@ -67,7 +68,8 @@ final class Voting {
   private void deliver(Reply reply, Consumer<Reply> runner) {
     boolean isFalsified =
         reply instanceof HighestPromise && world.has(PlantedFault.ENROLMENT_WITHOUT_PROMISES);
-    runner.accept(isFalsified ? new HighestPromise(reply.request(), reply.from(), 0) : reply);
+    runner.accept(
+        isFalsified ? new HighestPromise(reply.request(), reply.from(), Floor.NONE) : reply);
     if (!(reply instanceof VnodeProtocol.Stored)) return;
     world.count(Event.ENROLMENTS, process.id());
     world.observers.onEnrolled(process.machine);

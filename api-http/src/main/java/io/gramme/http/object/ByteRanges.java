@@ -1,6 +1,6 @@
 package io.gramme.http.object;
 
-import io.gramme.api.text.Tag;
+import io.gramme.core.causality.Tag;
 import io.gramme.core.model.Blob;
 import io.gramme.http.exchange.Body;
 import io.gramme.http.exchange.EntityTags;

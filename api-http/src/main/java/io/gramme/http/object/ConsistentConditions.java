@@ -21,11 +21,6 @@ import java.util.Optional;
  */
 record ConsistentConditions(Request request, Conditions conditions) {
 
-  /** The revisions travel to the coordinator, which compares them in each attempt. */
-  private static final int MAX_TAGS = 100;
-
-  private static final long LAST_MILLI_OF_SECOND = 999;
-
   static ConsistentConditions of(Request request) {
     return new ConsistentConditions(request, Conditions.of(request));
   }
@@ -34,11 +29,6 @@ record ConsistentConditions(Request request, Conditions conditions) {
   Optional<Response> problem() {
     if (ParsedWrite.context(request) instanceof ParsedWrite.Unreadable unreadable)
       return Optional.of(unreadable.response());
-    for (Field field : List.of(Field.IF_MATCH, Field.IF_NONE_MATCH))
-      if (conditions.tags(field).tags().size() > MAX_TAGS)
-        return Optional.of(
-            Response.text(
-                400, request.nameOf(field.toString()) + " has at most " + MAX_TAGS + " ETags\n"));
     return new WriteConditions(request, conditions).problem();
   }
 
@@ -79,7 +69,7 @@ record ConsistentConditions(Request request, Conditions conditions) {
   }
 
   private static Condition until(HttpDate date) {
-    return Condition.unmodifiedSince(date.seconds() * 1_000 + LAST_MILLI_OF_SECOND);
+    return Condition.unmodifiedSince(WriteConditions.lastMillisOf(date));
   }
 
   private static List<Long> revisions(List<EntityTags.EntityTag> tags) {

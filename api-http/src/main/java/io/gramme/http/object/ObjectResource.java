@@ -9,6 +9,8 @@ import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Key;
+import io.gramme.core.model.Payload;
+import io.gramme.core.model.Tombstone;
 import io.gramme.http.exchange.Accept;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.DeferredResponse;
@@ -209,7 +211,7 @@ public final class ObjectResource {
         new KeyChange(store, key, own(request, valid.seen()), parameters.reading(), withLifetime);
     Optional<Response> problem = parameters.problem().or(conditions::problem);
     if (problem.isPresent()) return DeferredResponse.now(problem.get());
-    return later(change.putIf(condition(conditions), valid.value()), respond);
+    return writeIf(change, conditions, valid.value(), respond);
   }
 
   /** The client's own context, if it sends one. */
@@ -217,19 +219,17 @@ public final class ObjectResource {
     return request.header(ParsedWrite.CONTEXT).map(text -> parsed);
   }
 
-  private KeyChange.Condition<Response> condition(WriteConditions conditions) {
-    return read -> conditions.failure(read, store.nowMillis());
-  }
-
-  private static DeferredResponse later(
-      CompletionStage<KeyChange.Outcome<Response>> change,
+  private static DeferredResponse writeIf(
+      KeyChange change,
+      WriteConditions conditions,
+      Payload payload,
       Function<WriteOutcome, Response> respond) {
     return DeferredResponse.later(
-        change,
+        change.writeIf(conditions.requirements(), ParsedWrite.CONTEXT, payload),
         outcome ->
-            outcome instanceof KeyChange.Attempted<Response> attempted
+            outcome instanceof KeyChange.Attempted<String> attempted
                 ? respond.apply(attempted.outcome())
-                : ((KeyChange.Failed<Response>) outcome).failure());
+                : WriteConditions.failed(((KeyChange.Failed<String>) outcome).failure()));
   }
 
   private Response stored(
@@ -259,7 +259,7 @@ public final class ObjectResource {
       return DeferredResponse.later(change.delete(), ObjectResource::deleted);
     Optional<Response> problem = conditions.problem();
     if (problem.isPresent()) return DeferredResponse.now(problem.get());
-    return later(change.deleteIf(condition(conditions)), ObjectResource::deleted);
+    return writeIf(change, conditions, new Tombstone(), ObjectResource::deleted);
   }
 
   private static Response deleted(WriteOutcome outcome) {

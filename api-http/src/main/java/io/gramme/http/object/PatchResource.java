@@ -1,10 +1,9 @@
 package io.gramme.http.object;
 
 import io.gramme.api.keys.KeyRules;
-import io.gramme.api.keys.RefusalText;
 import io.gramme.api.limits.Limits;
-import io.gramme.api.text.Tag;
 import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.causality.Tag;
 import io.gramme.core.causality.Version;
 import io.gramme.core.model.Key;
 import io.gramme.core.patch.Patch;
@@ -20,7 +19,6 @@ import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.Trace;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.service.data.KeyValue;
-import io.gramme.service.data.RenewalOutcome;
 import java.util.List;
 import java.util.Optional;
 
@@ -82,10 +80,10 @@ public record PatchResource(KeyValue store, Limits limits) {
         store.renew(key, reading, writing), outcome -> renewed(request, path, outcome));
   }
 
-  private Response renewed(Request request, BucketPath path, RenewalOutcome outcome) {
-    if (outcome.read() instanceof ReadOutcome.NotFound) return Response.notFound();
-    if (!(outcome.read() instanceof ReadOutcome.Found found))
-      return new RefusalResponse(((ReadOutcome.Refused) outcome.read()).why()).responseToRead();
+  private Response renewed(Request request, BucketPath path, ReadOutcome outcome) {
+    if (outcome instanceof ReadOutcome.NotFound) return Response.notFound();
+    if (!(outcome instanceof ReadOutcome.Found found))
+      return new RefusalResponse(((ReadOutcome.Refused) outcome).why()).responseToRead();
     var shown =
         new Representation(
             path, found.siblings(), found.context(), store.nowMillis(), limits.isSandboxed());
@@ -94,18 +92,11 @@ public record PatchResource(KeyValue store, Limits limits) {
       return Response.text(409, "the key still has siblings; read it, and write one value\n")
           .because(ErrorReason.WRONG_VALUE);
     Version version = found.siblings().versions().get(0);
-    Response response =
-        request.query().has("returnbody", "true")
-            ? shown.single(version)
-            : shown
-                .withoutBody(version, Representation.contentType(version))
-                .with("ETag", Tag.of(version.dot()).quoted());
-    // The Java client and the command line recognize the beginning of this warning.
-    return outcome
-        .failure()
-        .map(why -> "the TTL may not be extended: " + new RefusalText(why).sentence())
-        .map(sentence -> new Warnings(List.of(sentence)).addedTo(response))
-        .orElse(response);
+    return request.query().has("returnbody", "true")
+        ? shown.single(version)
+        : shown
+            .withoutBody(version, Representation.contentType(version))
+            .with("ETag", Tag.of(version.dot()).quoted());
   }
 
   private static DeferredResponse conflict(String sentence, ErrorReason reason) {

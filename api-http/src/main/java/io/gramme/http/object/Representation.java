@@ -1,9 +1,9 @@
 package io.gramme.http.object;
 
 import io.gramme.api.metadata.Metadata;
-import io.gramme.api.text.Tag;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.Tag;
 import io.gramme.core.causality.Version;
 import io.gramme.core.model.Attributes;
 import io.gramme.core.model.Blob;

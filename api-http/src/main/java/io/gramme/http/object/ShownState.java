@@ -1,11 +1,10 @@
 package io.gramme.http.object;
 
-import io.gramme.api.text.Tag;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.Tag;
 import io.gramme.http.exchange.GzipEncoding;
 import io.gramme.http.exchange.HttpDate;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -35,22 +34,16 @@ record ShownState(Siblings siblings, Context context, long nowMillis) {
 
   /** The tag of a form. */
   Tag tag(Form form) {
-    return new Tag(tag().text() + form.suffix);
+    return new Tag(Tag.of(siblings, context).text() + form.suffix);
   }
 
-  private Tag tag() {
-    return siblings.size() == 1 ? Tag.of(siblings.versions().get(0).dot()) : Tag.of(context.seen());
-  }
-
-  /** The tags of all forms. A conditional write can refer to any of them. */
-  List<String> tags() {
-    List<String> tags = new ArrayList<>();
-    for (Form form : Form.values()) {
-      String tag = tag(form).text();
-      tags.add(tag);
-      tags.add(GzipEncoding.gzipTagOf(tag));
-    }
-    return tags;
+  /** The tag of the key in that of any form. A conditional write can refer to each of them. */
+  static Tag withoutForm(String sent) {
+    String plain = GzipEncoding.plainTagOf(sent);
+    for (Form form : List.of(Form.MULTIPART, Form.JSON))
+      if (plain.endsWith(form.suffix))
+        return new Tag(plain.substring(0, plain.length() - form.suffix.length()));
+    return new Tag(plain);
   }
 
   /** The date of the last modification. */

@@ -1,7 +1,7 @@
 package io.gramme.http.object;
 
 import io.gramme.api.datatypes.DataTypeRead;
-import io.gramme.api.text.Tag;
+import io.gramme.core.causality.Tag;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.object.Conditions.Field;

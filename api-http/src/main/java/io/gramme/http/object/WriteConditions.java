@@ -1,18 +1,23 @@
 package io.gramme.http.object;
 
 import io.gramme.api.keys.KeyChange;
-import io.gramme.core.causality.Context;
+import io.gramme.api.keys.KeyChange.Required;
+import io.gramme.core.causality.Tag;
 import io.gramme.documents.ErrorReason;
+import io.gramme.http.exchange.EntityTags;
+import io.gramme.http.exchange.HttpDate;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.object.Conditions.Field;
-import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.consensus.Check;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The conditions of a write or delete (RFC 9110, section 13, and Riak's {@code
- * X-Riak-If-Not-Modified}). {@link KeyChange} compares them with a read of the key.
+ * X-Riak-If-Not-Modified}). They are the checks of a {@link KeyChange}.
  *
  * @param conditions the conditions of {@code request}
  */
@@ -22,11 +27,14 @@ record WriteConditions(Request request, Conditions conditions) {
       List.of(
           Field.IF_MATCH, Field.IF_NONE_MATCH, Field.IF_UNMODIFIED_SINCE, Field.IF_NOT_MODIFIED);
 
+  /** The tags travel to the coordinator, which compares them in each attempt. */
+  private static final int MAX_TAGS = 100;
+
   static WriteConditions of(Request request) {
     return new WriteConditions(request, Conditions.of(request));
   }
 
-  /** Whether the request has a condition, so that it needs a read. */
+  /** Whether the request has a condition. */
   boolean hasAny() {
     return !conditions.isEmpty() && ALL.stream().anyMatch(conditions::has);
   }
@@ -36,6 +44,11 @@ record WriteConditions(Request request, Conditions conditions) {
    * protection that the client requests. An invalid {@code If-Match} matches nothing.
    */
   Optional<Response> problem() {
+    for (Field field : List.of(Field.IF_MATCH, Field.IF_NONE_MATCH))
+      if (conditions.tags(field).tags().size() > MAX_TAGS)
+        return Optional.of(
+            Response.text(
+                400, request.nameOf(field.toString()) + " has at most " + MAX_TAGS + " ETags\n"));
     if (conditions.has(Field.IF_NONE_MATCH) && !conditions.tags(Field.IF_NONE_MATCH).isReadable())
       return problem(Field.IF_NONE_MATCH, "* or a list of ETags in quotes");
     if (conditions.has(Field.IF_UNMODIFIED_SINCE)
@@ -55,54 +68,47 @@ record WriteConditions(Request request, Conditions conditions) {
   }
 
   /**
-   * Compares the conditions with the result of the read. Returns 412 if one does not hold.
-   *
-   * @param nowMillis the time since 1970
+   * Each condition with the name of its header. The request must have no {@link #problem}. A date
+   * has no effect beside {@code If-Match} (RFC 9110, section 13.2.2).
    */
-  Optional<Response> failure(ReadOutcome outcome, long nowMillis) {
-    if (!(outcome instanceof ReadOutcome.Found found)) {
-      if (conditions.has(Field.IF_MATCH)) return failed(Field.IF_MATCH);
-      if (conditions.has(Field.IF_NOT_MODIFIED)) return failed(Field.IF_NOT_MODIFIED);
-      return Optional.empty();
-    }
-    if (conditions.has(Field.IF_NOT_MODIFIED) && !isUnmodified(found.context()))
-      return failed(Field.IF_NOT_MODIFIED);
-    if (found.siblings().isDeleted())
-      return conditions.has(Field.IF_MATCH) ? failed(Field.IF_MATCH) : Optional.empty();
-    return failureOfValue(found, nowMillis);
+  List<Required<String>> requirements() {
+    List<Required<String>> all = new ArrayList<>();
+    if (conditions.has(Field.IF_NOT_MODIFIED)
+        && ParsedWrite.context(request, Field.IF_NOT_MODIFIED.toString())
+            instanceof ParsedWrite.Known it)
+      all.add(required(Field.IF_NOT_MODIFIED, new Check.Unchanged(it.context().seen())));
+    if (conditions.has(Field.IF_MATCH)) all.add(required(Field.IF_MATCH, matching()));
+    else
+      conditions
+          .date(Field.IF_UNMODIFIED_SINCE)
+          .map(date -> new Check.UnmodifiedSince(lastMillisOf(date)))
+          .ifPresent(check -> all.add(required(Field.IF_UNMODIFIED_SINCE, check)));
+    if (conditions.has(Field.IF_NONE_MATCH)) all.add(required(Field.IF_NONE_MATCH, differing()));
+    return all;
   }
 
-  /**
-   * Evaluates the conditions for an existing value. A date has no effect if there is an {@code
-   * If-Match} (RFC 9110, section 13.2.2).
-   */
-  private Optional<Response> failureOfValue(ReadOutcome.Found found, long nowMillis) {
-    ShownState state = new ShownState(found.siblings(), found.context(), nowMillis);
-    if (conditions.has(Field.IF_MATCH)) {
-      if (!conditions.tags(Field.IF_MATCH).hasStrongly(state.tags())) return failed(Field.IF_MATCH);
-    } else if (conditions
-        .date(Field.IF_UNMODIFIED_SINCE)
-        .filter(date -> state.modified().compareTo(date) > 0)
-        .isPresent()) {
-      return failed(Field.IF_UNMODIFIED_SINCE);
-    }
-    return conditions.tags(Field.IF_NONE_MATCH).findWeakly(state.tags()).isPresent()
-        ? failed(Field.IF_NONE_MATCH)
-        : Optional.empty();
+  private static Required<String> required(Field field, Check check) {
+    return new Required<>(check, field.toString());
   }
 
-  /**
-   * Whether the current context equals that of the request. Riak's header has no precedence in RFC
-   * 9110.
-   */
-  private boolean isUnmodified(Context now) {
-    return ParsedWrite.context(request, Field.IF_NOT_MODIFIED.toString())
-            instanceof ParsedWrite.Known known
-        && known.context().hasSameVersionsAs(now);
+  private Check matching() {
+    EntityTags tags = conditions.tags(Field.IF_MATCH);
+    if (tags.isAny()) return new Check.HasValue();
+    return new Check.TagIn(tagsOf(tags.tags().stream().filter(it -> !it.isWeak()).toList()));
   }
 
-  private static Optional<Response> failed(Field field) {
-    return Optional.of(failed(field.toString()));
+  private Check differing() {
+    EntityTags tags = conditions.tags(Field.IF_NONE_MATCH);
+    return tags.isAny() ? new Check.HasNoValue() : new Check.TagNotIn(tagsOf(tags.tags()));
+  }
+
+  private static List<Tag> tagsOf(List<EntityTags.EntityTag> sent) {
+    return sent.stream().map(it -> ShownState.withoutForm(it.text())).distinct().toList();
+  }
+
+  /** The end of a date's second, in milliseconds since 1970. */
+  static long lastMillisOf(HttpDate date) {
+    return TimeUnit.SECONDS.toMillis(date.seconds() + 1) - 1;
   }
 
   /** 412 for the condition in a header. */

@@ -2,7 +2,7 @@ package io.gramme.http.query;
 
 import io.gramme.api.keys.RefusalText;
 import io.gramme.api.query.QueryPages;
-import io.gramme.api.text.Tag;
+import io.gramme.core.causality.Tag;
 import io.gramme.core.model.Blob;
 import io.gramme.http.exchange.Body;
 import io.gramme.http.exchange.DeferredResponse;

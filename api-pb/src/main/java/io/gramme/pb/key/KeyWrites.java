@@ -4,12 +4,15 @@ import io.gramme.api.access.Requirement;
 import io.gramme.api.datatypes.DataTypeRules;
 import io.gramme.api.keys.ConsistentChange;
 import io.gramme.api.keys.KeyChange;
+import io.gramme.api.keys.KeyChange.Required;
 import io.gramme.api.metrics.RequestOutcome;
 import io.gramme.cluster.access.Permission;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.causality.Context;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.Key;
+import io.gramme.core.model.Payload;
+import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
 import io.gramme.pb.exchange.Call;
 import io.gramme.pb.exchange.Needs;
@@ -23,8 +26,10 @@ import io.gramme.pb.field.Options;
 import io.gramme.pb.field.RejectedException;
 import io.gramme.pb.wire.PutRequest;
 import io.gramme.pb.wire.PutResponse;
-import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.consensus.Check;
 import io.gramme.request.coordination.WriteOutcome;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -81,16 +86,12 @@ public final class KeyWrites {
 
   private CompletionStage<Reply> store(Value value) {
     if (properties.isConsistent()) return consistent().put(value).thenApply(this::replyAfterVote);
-    return hasCondition()
-        ? change.putIf(this::failure, value).thenApply(this::replyAfterCondition)
-        : change.put(value).thenApply(this::reply);
+    return hasCondition() ? writeIf(value) : change.put(value).thenApply(this::reply);
   }
 
   private CompletionStage<Reply> delete() {
     if (properties.isConsistent()) return consistent().delete().thenApply(this::replyAfterVote);
-    return hasCondition()
-        ? change.deleteIf(this::failure).thenApply(this::replyAfterCondition)
-        : change.delete().thenApply(this::reply);
+    return hasCondition() ? writeIf(new Tombstone()) : change.delete().thenApply(this::reply);
   }
 
   private ConsistentChange<String> consistent() {
@@ -121,16 +122,21 @@ public final class KeyWrites {
     return request.getIfNoneMatch() || request.getIfNotModified();
   }
 
-  /** Riak's text for a condition that does not hold. Programs compare it. */
-  private Optional<String> failure(ReadOutcome read) {
-    if (!(read instanceof ReadOutcome.Found found) || found.siblings().isDeleted())
-      return request.getIfNotModified()
-          ? Optional.of(ConsistentReplies.NOT_FOUND)
-          : Optional.empty();
-    if (request.getIfNoneMatch()) return Optional.of(ConsistentReplies.MATCH_FOUND);
-    return change.own().filter(found.context()::hasSameVersionsAs).isPresent()
-        ? Optional.empty()
-        : Optional.of(ConsistentReplies.MODIFIED);
+  /** A failure has Riak's text, which programs compare. */
+  private CompletionStage<Reply> writeIf(Payload payload) {
+    List<Required<String>> all = new ArrayList<>();
+    if (request.getIfNotModified())
+      all.add(new Required<>(new Check.HasValue(), ConsistentReplies.NOT_FOUND));
+    if (request.getIfNoneMatch())
+      all.add(new Required<>(new Check.HasNoValue(), ConsistentReplies.MATCH_FOUND));
+    if (request.getIfNotModified())
+      all.add(
+          new Required<>(
+              new Check.Unchanged(change.own().orElse(Context.NONE).seen()),
+              ConsistentReplies.MODIFIED));
+    return change
+        .writeIf(all, ConsistentReplies.MODIFIED, payload)
+        .thenApply(this::replyAfterCondition);
   }
 
   private Reply replyAfterCondition(KeyChange.Outcome<String> outcome) {

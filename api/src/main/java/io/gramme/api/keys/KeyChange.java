@@ -1,50 +1,32 @@
 package io.gramme.api.keys;
 
 import io.gramme.core.causality.Context;
-import io.gramme.core.causality.HybridTime;
-import io.gramme.core.causality.WriteIdentity;
-import io.gramme.core.causality.YieldingDelete;
 import io.gramme.core.model.Key;
+import io.gramme.core.model.Payload;
 import io.gramme.core.model.Value;
+import io.gramme.request.consensus.Check;
+import io.gramme.request.consensus.ConditionalWrite;
 import io.gramme.request.coordination.ReadOptions;
-import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.service.data.KeyValue;
-import io.gramme.service.data.OldCounters;
-import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * A write or a delete of a key, with the read that it may need first.
+ * A write or a delete of a key in an ordinary type.
  *
- * <p>A condition is not a lock. If the reads of two clients both satisfy it, both clients write.
- * Each write has the context of its own read, so that a bucket that allows siblings keeps both.
- *
- * @param own the context that the client has sent; without one, that of the read applies
- * @param reading the options of the read
- * @param writing the options of the write; a condition's read and the write share its timeout
+ * @param own the context that the client has sent
+ * @param reading the options of the read before a delete, and the quorums of a condition
  */
 public record KeyChange(
     KeyValue store, Key key, Optional<Context> own, ReadOptions reading, WriteOptions writing) {
 
-  /**
-   * What a client requires of a key.
-   *
-   * @param <F> the description of a failure
-   */
-  public interface Condition<F> {
-    /**
-     * Empty if the condition holds.
-     *
-     * @param read the outcome of the read, which is no refusal
-     */
-    Optional<F> failure(ReadOutcome read);
-  }
+  /** One check of a client, and what the client receives if it does not hold. */
+  public record Required<F>(Check check, F failure) {}
 
   /** The outcome of a change with a condition. */
   public sealed interface Outcome<F> {}
@@ -52,13 +34,8 @@ public record KeyChange(
   /** The condition does not hold, and nothing was changed. */
   public record Failed<F>(F failure) implements Outcome<F> {}
 
-  /** The outcome of the write, or the refusal of the read before it. */
+  /** Any other outcome. */
   public record Attempted<F>(WriteOutcome outcome) implements Outcome<F> {}
-
-  /** The write that follows a read. */
-  private interface Write {
-    CompletionStage<WriteOutcome> after(ReadOutcome read, Context seen, WriteOptions rest);
-  }
 
   /** Writes a value, without a read. */
   public CompletionStage<WriteOutcome> put(Value value) {
@@ -72,80 +49,25 @@ public record KeyChange(
         : store.delete(key, reading, writing);
   }
 
-  /** Deletes the key if the condition holds and the key has a value. */
-  public <F> CompletionStage<Outcome<F>> deleteIf(Condition<F> condition) {
-    return perform(
-        condition, (read, seen, rest) -> deleteAfter(read, seen, yielding(read, seen, rest)));
-  }
-
-  /** Deletes what a read of {@link #store} returns now. */
-  CompletionStage<WriteOutcome> readAndDelete() {
-    return perform(read -> Optional.empty(), this::deleteAfter)
-        .thenApply(outcome -> ((Attempted<?>) outcome).outcome());
-  }
-
-  private CompletionStage<WriteOutcome> deleteAfter(
-      ReadOutcome read, Context seen, WriteOptions options) {
-    return read instanceof ReadOutcome.Found found
-        ? store.deleteFound(key, found.siblings(), seen, options)
-        : CompletableFuture.completedStage(new WriteOutcome.NothingToDelete());
-  }
-
-  /** With last-write-wins, the tombstone gets the final time of a {@link YieldingDelete}. */
-  private WriteOptions yielding(ReadOutcome read, Context seen, WriteOptions options) {
-    boolean isLastWriteWins = store.allowsRenewedVersions(key);
-    if (!isLastWriteWins || !(read instanceof ReadOutcome.Found found)) return options;
-    HybridTime checked = found.siblings().latestTime();
-    // Against a version that the client has not read, the time of its request decides.
-    if (seen.seen().latestTime().compareTo(checked) < 0) return options;
-    HybridTime time = new YieldingDelete(found.siblings(), store.nowMillis()).time();
-    return options.with(
-        WriteIdentity.first(time, ThreadLocalRandom.current().nextLong()).correctedTo(time));
-  }
-
-  /** Writes a value if the condition holds. */
-  public <F> CompletionStage<Outcome<F>> putIf(Condition<F> condition, Value value) {
-    return perform(condition, (read, seen, rest) -> store.put(key, seen, value, rest));
-  }
-
-  private <F> CompletionStage<Outcome<F>> perform(Condition<F> condition, Write write) {
-    long startNanos = System.nanoTime();
-    long untilMillis = store.nowMillis() + writing.timeout().toMillis();
-    return store
-        .getState(key, reading)
-        .thenCompose(
-            state -> {
-              if (!(state instanceof ReadOutcome.Found || state instanceof ReadOutcome.NotFound))
-                return refused(((ReadOutcome.Refused) state).why());
-              ReadOutcome read = OldCounters.asValue(key, state);
-              Optional<F> failure = condition.failure(read);
-              if (failure.isPresent()) return failed(failure.get(), state, untilMillis);
-              Duration remaining = writing.timeout().minusNanos(System.nanoTime() - startNanos);
-              if (remaining.toMillis() < 1) return refused(new Refusal.TimedOut());
-              WriteOptions rest = writing.within(remaining);
-              return (own.isEmpty() && state instanceof ReadOutcome.Found found
-                      ? store.writeAfter(
-                          key, found, rest, untilMillis, seen -> write.after(read, seen, rest))
-                      : write.after(read, own.orElse(Context.NONE), rest))
-                  .thenApply(Attempted::new);
-            });
-  }
-
   /**
-   * A repeat can fail because of its own first attempt. Its client then finds that attempt by a
-   * read, and takes it for done.
+   * Writes a value or a tombstone if all checks hold. It replaces all siblings, so a context must
+   * cover them.
+   *
+   * @param uncovered the failure if it does not
    */
-  private <F> CompletionStage<Outcome<F>> failed(F failure, ReadOutcome state, long untilMillis) {
-    Outcome<F> failed = new Failed<>(failure);
-    if (!writing.identity().isRepeat() || !(state instanceof ReadOutcome.Found found))
-      return CompletableFuture.completedStage(failed);
+  public <F> CompletionStage<Outcome<F>> writeIf(
+      List<Required<F>> requirements, F uncovered, Payload payload) {
+    List<Required<F>> all = new ArrayList<>(requirements);
+    if (!store.isLastWriteWins(key))
+      own.ifPresent(it -> all.add(new Required<>(new Check.Covered(it.seen()), uncovered)));
+    var write = new ConditionalWrite(all.stream().map(Required::check).toList(), payload);
     return store
-        .confirm(key, found.siblings(), writing, untilMillis)
-        .thenCompose(
-            why -> why.isPresent() ? refused(why.get()) : CompletableFuture.completedStage(failed));
-  }
-
-  private static <F> CompletionStage<Outcome<F>> refused(Refusal why) {
-    return CompletableFuture.completedStage(new Attempted<>(new WriteOutcome.Refused(why)));
+        .writeIf(key, write, reading, writing)
+        .thenApply(
+            outcome ->
+                outcome instanceof WriteOutcome.Refused it
+                        && it.why() instanceof Refusal.CheckFailed failed
+                    ? new Failed<>(all.get(failed.index()).failure())
+                    : new Attempted<>(outcome));
   }
 }

@@ -1,7 +1,7 @@
 package io.gramme.api.keys;
 
 import io.gramme.api.limits.Limits;
-import io.gramme.api.text.Tag;
+import io.gramme.core.causality.Tag;
 import io.gramme.core.index.RecordTerms;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;

@@ -1,9 +1,9 @@
 package io.gramme.api.keys;
 
-import io.gramme.api.text.Tag;
 import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.Tag;
 import io.gramme.request.consensus.Condition;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -8,6 +8,7 @@ import io.gramme.core.datatypes.Operation;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Value;
 import io.gramme.request.consensus.Condition;
+import io.gramme.request.consensus.ConditionalWrite;
 import io.gramme.request.consensus.Decision;
 import io.gramme.request.consensus.KeyOperation;
 import io.gramme.request.coordination.ReadOptions;
@@ -17,8 +18,9 @@ import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.request.coordination.read.ReadTargets;
 import io.gramme.service.data.KeyValue;
-import io.gramme.service.data.RenewalOutcome;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -111,9 +113,34 @@ public final class TokenSession implements KeyValue {
   }
 
   @Override
-  public CompletionStage<RenewalOutcome> renew(Key key, ReadOptions reading, WriteOptions options) {
-    CompletionStage<RenewalOutcome> stage = store.renew(key, reading.satisfying(token), options);
-    return read(key, stage.thenApply(RenewalOutcome::read)).thenCompose(read -> stage);
+  public CompletionStage<ReadOutcome> renew(Key key, ReadOptions reading, WriteOptions options) {
+    return read(key, store.renew(key, reading.satisfying(token), options));
+  }
+
+  /** The checks read a majority, so the client's own writes must be there first. */
+  @Override
+  public CompletionStage<WriteOutcome> writeIf(
+      Key key, ConditionalWrite write, ReadOptions reading, WriteOptions options) {
+    if (token.isEmpty()) return written(key, store.writeIf(key, write, reading, options));
+    long untilMillis = nowMillis() + options.timeout().toMillis();
+    return getState(key, reading)
+        .thenCompose(read -> atPrimaries(key, read, options, untilMillis))
+        .thenCompose(
+            failure -> {
+              if (failure.isPresent())
+                return CompletableFuture.completedStage(new WriteOutcome.Refused(failure.get()));
+              Duration left = Duration.ofMillis(Math.max(1, untilMillis - nowMillis()));
+              return written(key, store.writeIf(key, write, reading, options.within(left)));
+            });
+  }
+
+  private CompletionStage<Optional<Refusal>> atPrimaries(
+      Key key, ReadOutcome read, WriteOptions options, long untilMillis) {
+    if (read instanceof ReadOutcome.Found found)
+      return confirm(
+          key, found.siblings(), WriteOptions.ofMajority(options.timeout()), untilMillis);
+    return CompletableFuture.completedStage(
+        read instanceof ReadOutcome.Refused it ? Optional.of(it.why()) : Optional.empty());
   }
 
   @Override
@@ -123,8 +150,8 @@ public final class TokenSession implements KeyValue {
   }
 
   @Override
-  public boolean allowsRenewedVersions(Key key) {
-    return store.allowsRenewedVersions(key);
+  public boolean isLastWriteWins(Key key) {
+    return store.isLastWriteWins(key);
   }
 
   @Override
@@ -142,15 +169,6 @@ public final class TokenSession implements KeyValue {
   @Override
   public CompletionStage<WriteOutcome> delete(Key key, Context seen, WriteOptions options) {
     return written(key, store.delete(key, seen, options));
-  }
-
-  /**
-   * Reads through this session, because a delete that finds nothing needs the token of its read:
-   * the tombstone may be that of the client's earlier attempt.
-   */
-  @Override
-  public CompletionStage<WriteOutcome> delete(Key key, ReadOptions reading, WriteOptions options) {
-    return new KeyChange(this, key, Optional.empty(), reading, options).readAndDelete();
   }
 
   /** A result has satisfied the token, so its own token stands for both. */

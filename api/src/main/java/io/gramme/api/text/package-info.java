@@ -1,7 +1,7 @@
 /**
  * The texts that describe a stored value.
  *
- * <p>Main type: {@link io.gramme.api.text.Tag}. Rule: each text is the same on all nodes, ports and
- * versions.
+ * <p>Main type: {@link io.gramme.api.text.WarningText}. Rule: each text is the same on all nodes,
+ * ports and versions.
  */
 package io.gramme.api.text;

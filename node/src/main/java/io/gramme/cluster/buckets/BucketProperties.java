@@ -217,8 +217,8 @@ public final class BucketProperties {
     return keepsSiblings() ? Reconciliation.KEEP_SIBLINGS : Reconciliation.LAST_WRITE_WINS;
   }
 
-  /** Whether a renewal is a derived version: the bucket has values, and the latest write wins. */
-  public boolean allowsRenewedVersions() {
+  /** Whether the bucket has values, and the latest write wins. */
+  public boolean isLastWriteWins() {
     return !keepsSiblings() && !isConsistent() && dataType().isEmpty();
   }
 

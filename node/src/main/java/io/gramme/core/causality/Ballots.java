@@ -129,7 +129,10 @@ public final class Ballots {
   }
 
   static boolean isReserved(long writerId) {
-    return writerId == BALLOT || writerId == REVISION || writerId == FLOOR;
+    return writerId == BALLOT
+        || writerId == REVISION
+        || writerId == FLOOR
+        || writerId == Proposals.WRITER_ID;
   }
 
   private static Version last(Siblings siblings) {

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Derives the renewal of a version under last-write-wins. The renewal supersedes that version and
- * its shorter renewals, and wins or loses against every other version exactly as the original does.
+ * The form in which format 5 stores a renewal under last-write-wins. The renewal supersedes that
+ * version and its shorter renewals, and wins or loses against every other version exactly as the
+ * original does.
  *
  * <pre>
  *   time   that of the original

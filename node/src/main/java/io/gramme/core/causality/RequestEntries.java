@@ -138,7 +138,8 @@ public final class RequestEntries {
     if (entries.size() < MIN_SINGLE || !mayHaveDropped(identity, limits)) return false;
     Set<Dot> named = dots();
     for (Entry writer : stored.withoutRequests().entries()) {
-      if (writer.time().compareTo(identity.time()) < 0) continue;
+      if (writer.time().compareTo(identity.time()) < 0 || writer.writerId() == Proposals.WRITER_ID)
+        continue;
       for (long n = writer.counter(); n > read.counterOf(writer.writerId()); n--)
         if (!named.contains(new Dot(writer.writerId(), n))) return true;
     }

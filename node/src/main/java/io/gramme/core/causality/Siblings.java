@@ -28,7 +28,7 @@ public record Siblings(List<Version> versions) {
   public static final Siblings NONE = new Siblings(List.of());
 
   private static final Comparator<Version> NEWEST_LAST =
-      Comparator.comparing(Version::time).thenComparing(Version::dot);
+      Comparator.comparing(Version::rank).thenComparing(Version::dot);
 
   public Siblings {
     versions = List.copyOf(versions);
@@ -138,8 +138,8 @@ public record Siblings(List<Version> versions) {
   }
 
   /**
-   * The sibling with the latest time, for last-write-wins. Equal times are ordered by dot. It takes
-   * over the {@linkplain RenewedVersion#withRenewalsOf renewals of its copies}.
+   * The sibling with the highest rank, for last-write-wins. Equal ranks are ordered by dot. It
+   * takes over the {@linkplain RenewedVersion#withRenewalsOf renewals of its copies}.
    */
   public Siblings newest() {
     if (versions.size() < 2) return this;
@@ -159,7 +159,8 @@ public record Siblings(List<Version> versions) {
     long writerId = newest.dot().writerId();
     VersionVector all = newest.seen().join(hidden).withoutRequests();
     Dot last = new Dot(writerId, all.counterOf(writerId));
-    return of(new Version(last, newest.time(), all.before(last), newest.payload()));
+    return of(
+        new Version(last, newest.time(), all.before(last), newest.payload(), newest.lineage()));
   }
 
   /**
@@ -205,7 +206,8 @@ public record Siblings(List<Version> versions) {
   public Siblings distinct() {
     if (versions.size() < 2 || dataType().isPresent()) return this;
     Twins twins = Twins.of(seen().requests());
-    return twins.isEmpty() ? this : new Siblings(twins.distinct(versions));
+    return Proposals.withoutReplaced(
+        twins.isEmpty() ? this : new Siblings(twins.distinct(versions)));
   }
 
   /** The versions with an earlier time. */
@@ -218,6 +220,11 @@ public record Siblings(List<Version> versions) {
     HybridTime latest = HybridTime.ZERO;
     for (Version version : versions) latest = HybridTime.latest(latest, version.time());
     return latest;
+  }
+
+  /** The highest rank of all versions; the lowest one if there is none. */
+  public Rank rank() {
+    return versions.stream().map(Version::rank).max(Rank::compareTo).orElse(Lineage.NONE.rank());
   }
 
   /** The versions that are neither tombstones nor emptied. */

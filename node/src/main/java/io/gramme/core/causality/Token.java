@@ -52,7 +52,19 @@ public record Token(VersionVector dots, List<NodeId> sources) {
     VersionVector dots = VersionVector.EMPTY;
     for (Version version : shown.versions()) dots = dots.with(version.dot(), version.time());
     boolean areStored = shown.hasExpiringState() || context.seen().covers(dots);
-    return new Token(areStored ? dots : context.seen(), sources);
+    return new Token(areStored ? ranksOf(shown) : context.seen(), sources);
+  }
+
+  /** A version with a lineage is named by its rank. A later proposal need not cover its heads. */
+  private static VersionVector ranksOf(Siblings shown) {
+    VersionVector dots = VersionVector.EMPTY;
+    for (Version version : shown.versions()) {
+      Rank rank = version.rank();
+      Dot dot =
+          version.lineage().isNone() ? version.dot() : new Dot(Proposals.WRITER_ID, rank.order());
+      dots = dots.with(dot, rank.time()).join(version.lineage().heads());
+    }
+    return dots;
   }
 
   /** The token that requires the versions of both. */
@@ -69,19 +81,26 @@ public record Token(VersionVector dots, List<NodeId> sources) {
     if (isEmpty()) return this;
     boolean hasWinner =
         reconciliation == Reconciliation.LAST_WRITE_WINS && result.dataType().isEmpty();
+    VersionVector seen = result.seen();
     List<Entry> missing =
-        dots.beyond(result.seen()).entries().stream()
-            .filter(entry -> !hasWinner || !losesTo(entry, result))
+        dots.entries().stream()
+            .filter(entry -> !(hasWinner && losesTo(entry, result)))
+            .filter(
+                entry ->
+                    seen.counterOf(entry.writerId()) < entry.counter()
+                        || hasWinner && entry.writerId() == Proposals.WRITER_ID)
             .toList();
     return new Token(new VersionVector(missing), sources);
   }
 
   /** The order of {@link Siblings#newest}. The copies of one request have equal times. */
   private static boolean losesTo(Entry entry, Siblings result) {
+    if (entry.writerId() == Proposals.WRITER_ID)
+      return result.rank().compareTo(new Rank(entry.time(), entry.counter())) >= 0;
     Dot dot = new Dot(entry.writerId(), entry.counter());
     for (Version version : result.versions()) {
-      int byTime = version.time().compareTo(entry.time());
-      if (byTime > 0 || byTime == 0 && version.dot().compareTo(dot) > 0) return true;
+      int byRank = version.rank().compareTo(new Rank(entry.time(), 0));
+      if (byRank > 0 || byRank == 0 && version.dot().compareTo(dot) > 0) return true;
     }
     return false;
   }

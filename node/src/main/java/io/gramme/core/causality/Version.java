@@ -30,11 +30,12 @@ import java.util.OptionalLong;
  * @param past dots that the client had read; never contains the version's own dot, but may contain
  *     its request entry
  * @param payload value with its expiry time, tombstone, or state of a convergent data type
+ * @param lineage {@link Lineage#NONE} for a plain write
  */
-public record Version(Dot dot, HybridTime time, VersionVector past, Payload payload) {
+public record Version(
+    Dot dot, HybridTime time, VersionVector past, Payload payload, Lineage lineage) {
 
   private static final int MAX_BYTES_BESIDE_CONTENT = 64;
-  private static final int MAX_VECTOR_ENTRY_BYTES = 26;
   private static final int MAX_LENGTH_BYTES = 5;
 
   private static final int VALUE = 0;
@@ -45,6 +46,9 @@ public record Version(Dot dot, HybridTime time, VersionVector past, Payload payl
   private static final int DATA_TYPE_UPDATE = 5;
   private static final int EXPIRING_STATE = 6;
   private static final int EXPIRING_UPDATE = 7;
+
+  /** Since format 6. The lineage follows, and then a payload of another kind. */
+  private static final int WITH_LINEAGE = 8;
 
   static final int MIN_BYTES = 19;
 
@@ -60,9 +64,23 @@ public record Version(Dot dot, HybridTime time, VersionVector past, Payload payl
       throw new IllegalArgumentException("version " + dot + " has a state that ends before it");
   }
 
+  /** The version of a plain write. */
+  public Version(Dot dot, HybridTime time, VersionVector past, Payload payload) {
+    this(dot, time, past, payload, Lineage.NONE);
+  }
+
   /** Whether the client that wrote this version had read {@code other}. */
   public boolean supersedes(Version other) {
-    return past.covers(other.dot);
+    return Proposals.isProposal(other) ? Proposals.supersedes(this, other) : past.covers(other.dot);
+  }
+
+  public Rank rank() {
+    return lineage.isNone() ? new Rank(time, 0) : lineage.rank();
+  }
+
+  /** Another form of this version. */
+  public Version with(Payload form) {
+    return new Version(dot, time, past, form, lineage);
   }
 
   public boolean isTombstone() {
@@ -87,7 +105,7 @@ public record Version(Dot dot, HybridTime time, VersionVector past, Payload payl
 
   /** The version with a tombstone in place of its value. */
   public Version toTombstone() {
-    return isTombstone() ? this : new Version(dot, time, past, new Tombstone());
+    return isTombstone() ? this : with(new Tombstone());
   }
 
   /** Whether the version is what remains of an expired state. */
@@ -118,9 +136,7 @@ public record Version(Dot dot, HybridTime time, VersionVector past, Payload payl
 
   /** The second form of a version that {@linkplain #canExpire can expire}. */
   Version expiredForm() {
-    return payload instanceof DataTypeState state
-        ? new Version(dot, time, past, state.emptied())
-        : toTombstone();
+    return payload instanceof DataTypeState state ? with(state.emptied()) : toTombstone();
   }
 
   /**
@@ -147,12 +163,16 @@ public record Version(Dot dot, HybridTime time, VersionVector past, Payload payl
   public void writeTo(ByteWriter out) {
     out.writeLong(dot.writerId()).writeVarLong(dot.counter()).writeLong(time.packed());
     past.writeTo(out);
+    if (!lineage.isNone()) lineage.writeTo(out.writeByte(WITH_LINEAGE));
     writePayload(payload, out);
   }
 
   /** The size that {@link #writeTo} does not exceed. */
   long maxEncodedBytes() {
-    long bytes = MAX_BYTES_BESIDE_CONTENT + (long) past.size() * MAX_VECTOR_ENTRY_BYTES;
+    long bytes =
+        MAX_BYTES_BESIDE_CONTENT
+            + (long) past.size() * VersionVector.MAX_ENTRY_BYTES
+            + lineage.maxEncodedBytes();
     if (payload instanceof DataTypeState content) return bytes + content.state().size();
     if (payload instanceof DataTypeUpdate update) return bytes + update.operation().size();
     if (!(payload instanceof Value value)) return bytes;
@@ -212,7 +232,11 @@ public record Version(Dot dot, HybridTime time, VersionVector past, Payload payl
     try {
       Dot dot = new Dot(in.readLong(), in.readVarLong());
       HybridTime time = new HybridTime(in.readLong());
-      return new Version(dot, time, VersionVector.readFrom(in), readPayload(in));
+      VersionVector past = VersionVector.readFrom(in);
+      int kind = in.readByte();
+      if (kind != WITH_LINEAGE) return new Version(dot, time, past, readPayload(kind, in));
+      Lineage lineage = Lineage.readFrom(in);
+      return new Version(dot, time, past, readPayload(in), lineage);
     } catch (IllegalArgumentException e) {
       throw new MalformedBytesException("invalid version: " + e.getMessage());
     }
@@ -224,7 +248,10 @@ public record Version(Dot dot, HybridTime time, VersionVector past, Payload payl
    * @throws MalformedBytesException if the bytes are not a payload
    */
   public static Payload readPayload(ByteReader in) {
-    int kind = in.readByte();
+    return readPayload(in.readByte(), in);
+  }
+
+  private static Payload readPayload(int kind, ByteReader in) {
     if (kind == TOMBSTONE) return new Tombstone();
     if (kind == DATA_TYPE_STATE)
       return new DataTypeState(readType(in), in.readBoolean(), in.readBlob());

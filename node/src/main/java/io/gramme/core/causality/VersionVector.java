@@ -40,6 +40,7 @@ public record VersionVector(List<Entry> entries) {
   public static final VersionVector EMPTY = new VersionVector(List.of());
 
   static final int MIN_ENTRY_BYTES = 17;
+  static final int MAX_ENTRY_BYTES = 26;
 
   public VersionVector {
     entries = List.copyOf(entries);
@@ -112,13 +113,18 @@ public record VersionVector(List<Entry> entries) {
 
   /**
    * The vector with at most {@code limit} entries. The oldest ones are removed (Dynamo §4.4). A
-   * pruned vector covers fewer dots, so it may leave a false sibling but never hides a version.
+   * pruned vector covers fewer dots, so it may leave a false sibling but never hides a version. The
+   * entry of the {@link Proposals} stays, because later ballots must exceed it.
    */
   public VersionVector pruned(int limit) {
     if (entries.size() <= limit) return this;
     return new VersionVector(
         entries.stream()
-            .sorted(Comparator.comparing(Entry::time).thenComparing(Entry::writerId).reversed())
+            .sorted(
+                Comparator.comparing((Entry it) -> it.writerId() == Proposals.WRITER_ID)
+                    .thenComparing(Entry::time)
+                    .thenComparing(Entry::writerId)
+                    .reversed())
             .limit(limit)
             .sorted((a, b) -> Long.compareUnsigned(a.writerId(), b.writerId()))
             .toList());

@@ -71,6 +71,11 @@ public record WriteIdentity(HybridTime time, long nonce, Attempt attempt) {
     return isNone() ? this : new WriteIdentity(time, nonce, other);
   }
 
+  /** A number that all copies of a request share; 0 for {@link #NONE}. */
+  public long fingerprint() {
+    return time.millis() << NONCE_BITS ^ nonce;
+  }
+
   public boolean isNone() {
     return equals(NONE);
   }

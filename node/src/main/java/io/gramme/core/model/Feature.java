@@ -13,6 +13,9 @@ public enum Feature {
    * Version 0.6.0 would start no transfer for a partition in which only further replicas change.
    */
   FURTHER_REPLICAS("further_replicas"),
+  /** Version 0.6.0 would take a version with a lineage for damage. */
+  FORMAT_6("format_6"),
+
   /** It depends on the settings of a node, which needs a certificate. It therefore stays. */
   TLS("tls");
 

@@ -1,6 +1,7 @@
 package io.gramme.repair.enrolment;
 
 import io.gramme.core.model.NodeId;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import java.time.Duration;
 
 /** An effect of an {@link EnrolmentRound}. */
@@ -24,7 +25,7 @@ public sealed interface EnrolmentEffect {
   }
 
   /** Writes the voter entry with a sync. The replica then promises only above the floor. */
-  record WriteVoterEntry(long floor) implements EnrolmentEffect {
+  record WriteVoterEntry(Floor floor) implements EnrolmentEffect {
     @Override
     public void performOn(Shell shell) {
       shell.writeVoterEntry(floor);
@@ -45,7 +46,7 @@ public sealed interface EnrolmentEffect {
 
     void compare();
 
-    void writeVoterEntry(long floor);
+    void writeVoterEntry(Floor floor);
 
     void await(Duration time);
   }

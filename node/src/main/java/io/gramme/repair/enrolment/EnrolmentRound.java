@@ -6,12 +6,13 @@ import io.gramme.repair.enrolment.EnrolmentEffect.AskForPromise;
 import io.gramme.repair.enrolment.EnrolmentEffect.Await;
 import io.gramme.repair.enrolment.EnrolmentEffect.Compare;
 import io.gramme.repair.enrolment.EnrolmentEffect.WriteVoterEntry;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The protocol by which a replica gains its vote on the consistent keys of a partition.
+ * The protocol by which a replica gains its vote in the consensus rounds of a partition.
  *
  * <pre>
  *   begin ─► Waiting ─5 s─► Asking ─all promises─► Comparing ─equal─► Writing ─synced─► Enrolled
@@ -43,7 +44,7 @@ public sealed interface EnrolmentRound {
   }
 
   /** Another replica has returned its highest promise in the partition. */
-  default Step<EnrolmentRound, EnrolmentEffect> onPromise(NodeId from, long promise) {
+  default Step<EnrolmentRound, EnrolmentEffect> onPromise(NodeId from, Floor promise) {
     return Step.to(this);
   }
 
@@ -69,7 +70,9 @@ public sealed interface EnrolmentRound {
 
     @Override
     public Step<EnrolmentRound, EnrolmentEffect> onTimer() {
-      return others.isEmpty() ? new Comparing(0).onTimer() : new Asking(others, 0).onTimer();
+      return others.isEmpty()
+          ? new Comparing(Floor.NONE).onTimer()
+          : new Asking(others, Floor.NONE).onTimer();
     }
   }
 
@@ -79,7 +82,7 @@ public sealed interface EnrolmentRound {
    * @param missing the replicas that have not responded; at least one
    * @param floor the highest promise so far
    */
-  record Asking(List<NodeId> missing, long floor) implements EnrolmentRound {
+  record Asking(List<NodeId> missing, Floor floor) implements EnrolmentRound {
 
     @Override
     public Step<EnrolmentRound, EnrolmentEffect> onTimer() {
@@ -90,10 +93,10 @@ public sealed interface EnrolmentRound {
     }
 
     @Override
-    public Step<EnrolmentRound, EnrolmentEffect> onPromise(NodeId from, long promise) {
+    public Step<EnrolmentRound, EnrolmentEffect> onPromise(NodeId from, Floor promise) {
       if (!missing.contains(from)) return Step.to(this);
       List<NodeId> remaining = missing.stream().filter(node -> !node.equals(from)).toList();
-      long highest = Math.max(floor, promise);
+      Floor highest = floor.and(promise);
       return remaining.isEmpty()
           ? new Comparing(highest).onTimer()
           : Step.to(new Asking(remaining, highest));
@@ -101,7 +104,7 @@ public sealed interface EnrolmentRound {
   }
 
   /** Waits for the comparison of this replica with all others. */
-  record Comparing(long floor) implements EnrolmentRound {
+  record Comparing(Floor floor) implements EnrolmentRound {
 
     @Override
     public Step<EnrolmentRound, EnrolmentEffect> onTimer() {
@@ -115,7 +118,7 @@ public sealed interface EnrolmentRound {
   }
 
   /** Waits for the sync of the voter entry. */
-  record Writing(long floor) implements EnrolmentRound {
+  record Writing(Floor floor) implements EnrolmentRound {
 
     @Override
     public Step<EnrolmentRound, EnrolmentEffect> onTimer() {

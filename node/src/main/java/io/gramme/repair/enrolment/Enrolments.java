@@ -200,7 +200,7 @@ public final class Enrolments implements Worker {
   /** After a refusal, the round repeats its request. */
   private void onReply(Reply reply) {
     if (reply instanceof VoteProtocol.HighestPromise promise)
-      onResponse(reply.request(), round -> round.onPromise(promise.from(), promise.number()));
+      onResponse(reply.request(), round -> round.onPromise(promise.from(), promise.floor()));
     else if (reply instanceof VnodeProtocol.Stored)
       onResponse(reply.request(), EnrolmentRound::onWritten);
   }
@@ -302,7 +302,7 @@ public final class Enrolments implements Worker {
     }
 
     @Override
-    public void writeVoterEntry(long floor) {
+    public void writeVoterEntry(VoteProtocol.Floor floor) {
       host.send(
           self,
           new VoteProtocol.Enrol(

@@ -227,7 +227,7 @@ public record HintRules(
   /** A state contains the updates of its past, which can have any age. */
   private boolean mayBeReaped(Version version, long nowMillis) {
     return version.payload() instanceof DataTypeState
-        || nowMillis - version.time().millis() >= grace.toMillis();
+        || nowMillis - version.rank().time().millis() >= grace.toMillis();
   }
 
   private static boolean isParticipant(NodeId target, ClusterView view) {

@@ -3,6 +3,7 @@ package io.gramme.replica.vnode;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.causality.Proposals;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
@@ -89,7 +90,8 @@ public record RecordRules(
       VersionSource source) {
     if (record.policy().isConsistent()) return new Change.Refuse(Reason.WRONG_DATA_TYPE);
     LocalRecord withPolicy = record.withPolicy(withKnownReplicas(record, policy));
-    Change change = new VersionRules(this, withPolicy, seen, source).create(payload);
+    VersionVector read = Proposals.plausible(seen, record.siblings(), source.wallMillis());
+    Change change = new VersionRules(this, withPolicy, read, source).create(payload);
     return change instanceof Change.Store store ? keepingHidden(record, store) : change;
   }
 
@@ -102,6 +104,11 @@ public record RecordRules(
    * consistent key stays consistent, and its merges ignore promises: they store copies, not votes.
    */
   public Change merge(
+      LocalRecord record, Siblings siblings, ReplicationPolicy policy, MergeCause cause) {
+    return merged(record, siblings, policy, cause);
+  }
+
+  static Change.Store merged(
       LocalRecord record, Siblings siblings, ReplicationPolicy policy, MergeCause cause) {
     if (record.policy().isConsistent() || policy.isConsistent())
       return mergeProposals(record, siblings, record.policy().merge(policy));
@@ -119,7 +126,7 @@ public record RecordRules(
    * A record changes to last-write-wins only by a write that supersedes all its versions. Other
    * replicas still keep them as siblings, so the read of a later delete must find them.
    */
-  private static Change keepingHidden(LocalRecord before, Change.Store store) {
+  private static Change.Store keepingHidden(LocalRecord before, Change.Store store) {
     LocalRecord after = store.record();
     if (before.policy().reconciliation() != Reconciliation.KEEP_SIBLINGS
         || after.policy().reconciliation() != Reconciliation.LAST_WRITE_WINS) return store;
@@ -130,7 +137,7 @@ public record RecordRules(
     return new Change.Store(kept, discarded, store.pruned(), store.pendingRemoves());
   }
 
-  private static Change mergeProposals(
+  private static Change.Store mergeProposals(
       LocalRecord record, Siblings siblings, ReplicationPolicy policy) {
     Siblings merged = policy.reconciliation().merge(record.siblings(), siblings);
     return new Change.Store(record.withSiblings(merged).withPolicy(policy), 0);

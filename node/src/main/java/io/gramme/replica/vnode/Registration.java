@@ -1,5 +1,7 @@
 package io.gramme.replica.vnode;
 
+import io.gramme.core.causality.HybridTime;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import io.gramme.storage.commit.WriteListener;
 import io.gramme.storage.records.ContinuityPermit;
 import io.gramme.storage.records.Store;
@@ -10,7 +12,7 @@ import io.gramme.storage.records.VoterEntry;
  * methods that only read never wait.
  *
  * <p>Entries are submitted under the monitor, and the store writes them in that order. The stored
- * ceiling therefore never falls.
+ * ceiling and horizon therefore never fall.
  */
 final class Registration {
 
@@ -21,7 +23,8 @@ final class Registration {
   /** The last entry that the store has taken. Its write may be under way, or have failed. */
   private VoterEntry written = VoterEntry.NONE;
 
-  private long syncedCeiling;
+  private Floor synced = Floor.NONE;
+  private volatile HybridTime horizon = HybridTime.ZERO;
   private volatile long syncedPermit = ContinuityPermit.NONE;
   private volatile long resignations;
 
@@ -34,7 +37,8 @@ final class Registration {
   /** Begins with the entry of the previous start. */
   synchronized void begin(VoterEntry stored) {
     written = stored;
-    syncedCeiling = stored.ceiling();
+    synced = floorOf(stored);
+    horizon = stored.horizon();
     syncedPermit = stored.permit();
   }
 
@@ -44,25 +48,32 @@ final class Registration {
     return id == permit.id() ? id : ContinuityPermit.NONE;
   }
 
+  /** The highest horizon so far, also if its write is under way or has failed. */
+  HybridTime horizon() {
+    return horizon;
+  }
+
   /** A number that grows whenever the replica stops voting or an enrolment becomes outdated. */
   long losses() {
     return permit.revocations() + resignations;
   }
 
   /**
-   * Reports to the listener when the synced ceiling covers a promise. While a sync is under way,
-   * each further promise repeats the write. The store's queue then orders and bounds the waiting.
+   * Reports to the listener when the synced entry covers a promise. While a sync is under way, each
+   * further promise repeats the write. The store's queue then orders and bounds the waiting.
    */
-  synchronized void cover(long promise, WriteListener listener) {
-    if (promise <= syncedCeiling) listener.stored();
-    else write(new VoterEntry(ceilingFor(promise), written.permit()), listener);
+  synchronized void cover(Floor promise, WriteListener listener) {
+    horizon = HybridTime.latest(horizon, promise.horizon());
+    if (synced.and(promise).equals(synced)) listener.stored();
+    else write(new VoterEntry(ceilingFor(promise.ballot()), horizon, written.permit()), listener);
   }
 
   /**
    * Writes the entry of a replica that votes. It votes after the sync, unless {@link #losses} has
    * changed.
    */
-  synchronized void enrol(long permitId, long promise, long losses, WriteListener listener) {
+  synchronized void enrol(long permitId, Floor promise, long losses, WriteListener listener) {
+    horizon = HybridTime.latest(horizon, promise.horizon());
     if (losses != losses()) {
       listener.stored();
       return;
@@ -75,7 +86,8 @@ final class Registration {
           listener.stored();
         };
     write(
-        new VoterEntry(ceilingFor(promise), permitId), new WriteResult(onStored, listener::failed));
+        new VoterEntry(ceilingFor(promise.ballot()), horizon, permitId),
+        new WriteResult(onStored, listener::failed));
   }
 
   /**
@@ -85,11 +97,15 @@ final class Registration {
    */
   synchronized boolean resign(WriteListener listener) {
     if (written.equals(VoterEntry.NONE)) listener.stored();
-    else if (!write(new VoterEntry(written.ceiling(), ContinuityPermit.NONE), listener))
+    else if (!write(new VoterEntry(written.ceiling(), horizon, ContinuityPermit.NONE), listener))
       return false;
     syncedPermit = ContinuityPermit.NONE;
     resignations++;
     return true;
+  }
+
+  private static Floor floorOf(VoterEntry entry) {
+    return new Floor(entry.ceiling(), entry.horizon());
   }
 
   private long ceilingFor(long promise) {
@@ -100,7 +116,7 @@ final class Registration {
     Runnable onStored =
         () -> {
           synchronized (this) {
-            syncedCeiling = Math.max(syncedCeiling, entry.ceiling());
+            synced = synced.and(floorOf(entry));
           }
           listener.stored();
         };

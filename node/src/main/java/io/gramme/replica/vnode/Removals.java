@@ -1,5 +1,6 @@
 package io.gramme.replica.vnode;
 
+import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.merkle.LeafEntry;
 import io.gramme.core.model.Durability;
@@ -23,6 +24,7 @@ import io.gramme.storage.records.Store;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
@@ -64,6 +66,7 @@ final class Removals {
   void onSyncMatching(SyncMatching confirm) {
     guard.beforeConfirmation(confirm);
     long doubts = store.doubts();
+    var horizon = new AtomicReference<>(HybridTime.ZERO);
     forEachMatching(
         confirm,
         confirm.entries(),
@@ -75,10 +78,16 @@ final class Removals {
             writeAgain(entry.key(), record, done);
           }
           voter(confirm).promiseTombstone(entry.key(), record, done);
+          if (!record.policy().isConsistent())
+            horizon.accumulateAndGet(record.siblings().rank().time(), HybridTime::latest);
         },
         held -> {
           var synced = new MatchingSynced(confirm.request(), node.id(), held);
-          confirmAfterSync(confirm, !held.isEmpty(), doubts, synced);
+          Runnable respond = () -> confirmAfterSync(confirm, !held.isEmpty(), doubts, synced);
+          voter(confirm)
+              .raiseHorizon(
+                  horizon.get(),
+                  new WriteResult(respond, why -> responder.refuse(confirm, Reason.of(why))));
         });
   }
 

@@ -46,9 +46,9 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
  * The actor for the replica of one partition. It reads its store directly and therefore runs on a
- * dispatcher that permits blocking calls. {@link RecordCommands} handles ordinary keys, a {@link
- * Voter} consistent ones, and {@link Removals} and {@link PartitionScans} the commands for many
- * keys.
+ * dispatcher that permits blocking calls. {@link RecordCommands} handles plain reads and writes, a
+ * {@link Voter} the consensus rounds, and {@link Removals} and {@link PartitionScans} the commands
+ * for many keys.
  */
 public final class Vnode extends AbstractBehavior<Command> {
 
@@ -59,7 +59,7 @@ public final class Vnode extends AbstractBehavior<Command> {
    * @param incarnation current incarnation of the store; read for each write
    * @param verified replicas whose "not found" is reliable
    * @param fences lowest ring stamps that the replicas accept
-   * @param voters decide about the keys of consistent types
+   * @param voters decide about consistent keys and conditional writes
    * @param records receives each record that a write, a merge or a vote has stored
    */
   public record Dependencies(
@@ -177,7 +177,7 @@ public final class Vnode extends AbstractBehavior<Command> {
 
   private void onVoted(VoteCommand command, Reply reply) {
     if (command instanceof Accept accept && reply instanceof Stored)
-      dependencies.records().changed(accept.partition(), accept.key(), accept.replicas());
+      dependencies.records().changed(accept.partition(), accept.key(), accept.policy().replicas());
     responder.respond(command, reply);
   }
 

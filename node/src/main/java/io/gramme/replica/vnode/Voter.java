@@ -1,6 +1,6 @@
 package io.gramme.replica.vnode;
 
-import io.gramme.core.causality.Ballots;
+import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.model.Durability;
 import io.gramme.core.model.Key;
@@ -13,6 +13,7 @@ import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Stored;
 import io.gramme.replica.vnode.protocol.VoteProtocol.Accept;
 import io.gramme.replica.vnode.protocol.VoteProtocol.Enrol;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import io.gramme.replica.vnode.protocol.VoteProtocol.GetPromise;
 import io.gramme.replica.vnode.protocol.VoteProtocol.HighestPromise;
 import io.gramme.replica.vnode.protocol.VoteProtocol.Outbid;
@@ -26,9 +27,11 @@ import io.gramme.storage.records.ContinuityPermit;
 import io.gramme.storage.records.Store;
 import io.gramme.storage.records.VoterEntry;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The votes of one replica of a partition, without an actor or a clock.
@@ -48,6 +51,7 @@ public final class Voter {
   private final Store store;
   private final ContinuityPermit permit;
   private final BooleanSupplier mayVote;
+  private final Supplier<Optional<HybridTime>> firstHorizon;
   private final Promises promises;
   private final Registration registration;
 
@@ -61,8 +65,10 @@ public final class Voter {
       Store store,
       ContinuityPermit permit,
       Voters.Limits limits,
-      BooleanSupplier mayVote) {
+      BooleanSupplier mayVote,
+      Supplier<Optional<HybridTime>> firstHorizon) {
     this.mayVote = mayVote;
+    this.firstHorizon = firstHorizon;
     this.self = self;
     this.store = store;
     this.permit = permit;
@@ -75,7 +81,9 @@ public final class Voter {
     readEntry();
     if (command instanceof GetPromise get) respond.accept(onGetPromise(get));
     else if (command instanceof Enrol enrol) onEnrol(enrol, respond);
-    else if (mayVote.getAsBoolean()) vote(command, respond);
+    else if (command instanceof Prepare it && it.isOfCondition() && it.ballot() == 0)
+      respond.accept(Promised.of(it, self, store.get(it.key()).siblings(), false));
+    else if (mayVote.getAsBoolean() && !lacksFormat(command)) vote(command, respond);
     else respond.accept(refused(command, Reason.RING_BEHIND));
   }
 
@@ -84,9 +92,19 @@ public final class Voter {
    * vote, so that later revisions of the key are higher.
    */
   public void promiseTombstone(Key key, LocalRecord record, WriteListener listener) {
-    long ballot = Ballots.ballotOf(record.siblings());
+    readEntry();
+    long ballot = VoteRules.ballotOf(record);
     if (ballot == 0) listener.stored();
-    else promise(key, ballot, listener);
+    else promise(key, Floor.of(ballot), listener);
+  }
+
+  /**
+   * Raises the horizon to the rank of tombstones that are about to be reaped. Before format 6, the
+   * first horizon covers them. Any thread can call it after {@link #promiseTombstone}.
+   */
+  void raiseHorizon(HybridTime time, WriteListener listener) {
+    if (firstHorizon.get().isEmpty()) listener.stored();
+    else registration.cover(new Floor(0, time), listener);
   }
 
   /**
@@ -94,7 +112,7 @@ public final class Voter {
    * first: it would report the missing record as a vote.
    */
   public void cleanUp(Key key, LocalRecord record, WriteListener listener) {
-    if (Ballots.ballotOf(record.siblings()) == 0) {
+    if (VoteRules.ballotOf(record) == 0) {
       store.delete(key, record, Durability.OS, listener);
       return;
     }
@@ -107,8 +125,8 @@ public final class Voter {
   /** The response to a fence that is set. It tells the new replica if there are promises. */
   Reply confirm(Fence fence) {
     readEntry();
-    long highest = promises.highest();
-    return highest == 0
+    Floor highest = highestPromise();
+    return highest.equals(Floor.NONE)
         ? new Fenced(fence.request(), self)
         : new HighestPromise(fence.request(), self, highest);
   }
@@ -118,8 +136,8 @@ public final class Voter {
     return isVoting() ? Voters.Standing.VOTING : Voters.Standing.NOT_VOTING;
   }
 
-  long highestPromise() {
-    return promises.highest();
+  Floor highestPromise() {
+    return new Floor(promises.highest(), horizon());
   }
 
   long losses() {
@@ -136,24 +154,26 @@ public final class Voter {
 
   private void onPrepare(Prepare prepare, Tenure tenure, Consumer<Reply> respond) {
     VoteRules rules = rulesOf(prepare.key());
-    if (prepare.ballot() > 0 && !rules.canPromise(prepare.ballot())) {
-      respond.accept(new Outbid(prepare.request(), self, rules.highest()));
+    HybridTime horizon = prepare.isOfCondition() ? horizon() : HybridTime.ZERO;
+    if (prepare.ballot() > 0 && !rules.canPromise(prepare.ballot())
+        || prepare.floor().horizon().compareTo(horizon) < 0) {
+      respond.accept(new Outbid(prepare.request(), self, new Floor(rules.highest(), horizon)));
       return;
     }
     boolean isVoted = rules.isVoted(tenure.permit()) && !unsynced.containsKey(prepare.key());
     var promised = Promised.of(prepare, self, rules.record().siblings(), isVoted);
     promise(
-        prepare.key(), prepare.ballot(), responding(prepare, tenure.losses(), promised, respond));
+        prepare.key(), prepare.floor(), responding(prepare, tenure.losses(), promised, respond));
   }
 
   private void onAccept(Accept accept, Tenure tenure, Consumer<Reply> respond) {
     Key key = accept.key();
     VoteRules rules = rulesOf(key);
     if (!rules.canAccept(accept.ballot())) {
-      respond.accept(new Outbid(accept.request(), self, rules.highest()));
+      respond.accept(new Outbid(accept.request(), self, Floor.of(rules.highest())));
       return;
     }
-    LocalRecord vote = rules.accepted(accept.proposal(), accept.replicas(), tenure.permit());
+    LocalRecord vote = rules.accepted(accept.proposal(), accept.policy(), tenure.permit());
     WriteListener done =
         responding(accept, tenure.losses(), new Stored(accept.request(), self), respond);
     WriteListener written = untilSynced(key, both(key, accept.ballot(), done));
@@ -161,18 +181,19 @@ public final class Voter {
   }
 
   private Reply onGetPromise(GetPromise get) {
-    return new HighestPromise(get.request(), self, promises.highest());
+    return new HighestPromise(get.request(), self, highestPromise());
   }
 
   /** The records that the enrolment has fetched must be on disk before the entry is. */
   private void onEnrol(Enrol enrol, Consumer<Reply> respond) {
-    promises.raiseFloor(enrol.floor());
+    promises.raiseFloor(enrol.floor().ballot());
     var stored = new Stored(enrol.request(), self);
     WriteListener done = responding(enrol, enrol.losses(), stored, respond);
     Runnable writeEntry =
         () -> {
           try {
-            registration.enrol(permit.grant(), promises.highest(), enrol.losses(), done);
+            Floor floor = enrol.floor().and(Floor.of(promises.highest()));
+            registration.enrol(permit.grant(), floor, enrol.losses(), done);
           } catch (StorageFailedException e) {
             done.failed(WriteFailure.FAILED);
           }
@@ -189,6 +210,19 @@ public final class Voter {
     hasReadEntry = true;
   }
 
+  private HybridTime horizon() {
+    return HybridTime.latest(registration.horizon(), firstHorizon.get().orElse(HybridTime.ZERO));
+  }
+
+  /** The coordinator has learned a moment earlier that all members read format 6. */
+  private boolean lacksFormat(VoteCommand command) {
+    boolean isOfCondition =
+        command instanceof Prepare it
+            ? it.isOfCondition()
+            : !((Accept) command).policy().isConsistent();
+    return isOfCondition && firstHorizon.get().isEmpty();
+  }
+
   private boolean isVoting() {
     return registration.votingPermit() != ContinuityPermit.NONE;
   }
@@ -198,16 +232,16 @@ public final class Voter {
   }
 
   /** Promises a ballot, and reports to the listener when no restart can undo that. */
-  private void promise(Key key, long ballot, WriteListener listener) {
+  private void promise(Key key, Floor promise, WriteListener listener) {
     readEntry();
-    promises.raise(key, ballot);
-    registration.cover(ballot, listener);
+    promises.raise(key, promise.ballot());
+    registration.cover(promise, listener);
   }
 
   /** Promises a ballot, and returns the listener for a write that {@code done} awaits too. */
   private WriteListener both(Key key, long ballot, WriteListener done) {
     WriteListener both = WriteResult.ofBoth(done);
-    promise(key, ballot, both);
+    promise(key, Floor.of(ballot), both);
     return both;
   }
 

@@ -1,12 +1,15 @@
 package io.gramme.replica.vnode;
 
+import io.gramme.core.causality.HybridTime;
 import io.gramme.core.model.NodeId;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import io.gramme.storage.records.ContinuityPermit;
 import io.gramme.storage.records.Store;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * The {@link Voter} of each partition of a node, and what other actors can read of them. A voter
@@ -44,18 +47,27 @@ public final class Voters {
   private final ContinuityPermit permit;
   private final Limits limits;
   private final BooleanSupplier mayVote;
+  private final Supplier<Optional<HybridTime>> firstHorizon;
   private final ConcurrentMap<Integer, Voter> voters = new ConcurrentHashMap<>();
 
-  /** The voters of a disk that is known to be no old copy. */
+  /** The voters of a disk that is known to be no old copy, and has always had format 6. */
   public Voters(NodeId self, ContinuityPermit permit, Limits limits) {
-    this(self, permit, limits, () -> true);
+    this(self, permit, limits, () -> true, () -> Optional.of(HybridTime.ZERO));
   }
 
   /**
    * @param mayVote false while the node is starting, and its disk may turn out to be an old copy
+   * @param firstHorizon a time that no tombstone exceeds which the node has confirmed for reaping
+   *     before it wrote format 6; empty until it does
    */
-  public Voters(NodeId self, ContinuityPermit permit, Limits limits, BooleanSupplier mayVote) {
+  public Voters(
+      NodeId self,
+      ContinuityPermit permit,
+      Limits limits,
+      BooleanSupplier mayVote,
+      Supplier<Optional<HybridTime>> firstHorizon) {
     this.mayVote = mayVote;
+    this.firstHorizon = firstHorizon;
     this.self = self;
     this.permit = permit;
     this.limits = limits;
@@ -64,7 +76,7 @@ public final class Voters {
   /** The voter of a partition, for the caller that writes its store. */
   public Voter of(int partition, Store store) {
     return voters.computeIfAbsent(
-        partition, any -> new Voter(self, store, permit, limits, mayVote));
+        partition, any -> new Voter(self, store, permit, limits, mayVote, firstHorizon));
   }
 
   /** The standing of a partition now. Damage or a failed write can end the votes at any time. */
@@ -73,9 +85,11 @@ public final class Voters {
     return existing(partition).map(Voter::standing).orElse(Standing.UNKNOWN);
   }
 
-  /** The highest promise in a partition; 0 until its vnode has read the voter entry. */
-  public long highestPromise(int partition) {
-    return existing(partition).map(Voter::highestPromise).orElse(0L);
+  /**
+   * The highest promise in a partition. It may be too low until its vnode has read the voter entry.
+   */
+  public Floor highestPromise(int partition) {
+    return existing(partition).map(Voter::highestPromise).orElse(Floor.NONE);
   }
 
   /**

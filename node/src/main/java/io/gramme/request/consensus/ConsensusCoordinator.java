@@ -5,8 +5,8 @@ import io.gramme.request.coordination.running.Coordinator;
 import io.gramme.request.coordination.running.RequestEvent;
 
 /**
- * The coordinator of a request for a consistent key, at its origin or at a primary. Its actor runs
- * one request after the other, so an event may be meant for an earlier one.
+ * The coordinator of a consensus round, at its origin or at a primary. Its actor runs one request
+ * after the other, so an event may be meant for an earlier one.
  */
 sealed interface ConsensusCoordinator extends Coordinator
     permits OriginCoordinator, ForwardedCoordinator {

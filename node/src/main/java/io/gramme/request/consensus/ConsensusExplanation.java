@@ -8,14 +8,19 @@ import io.gramme.request.coordination.ReplicaSet;
 import io.gramme.request.coordination.Trace;
 import java.util.stream.Collectors;
 
-/** The public sentences that explain a request for a consistent key to its client. */
+/** The public sentences that explain a consensus round to its client. */
 record ConsensusExplanation(Trace trace, NodeId self, ConsensusPlan plan) {
 
   void planned(ReplicaSet replicas) {
     if (!trace.isOn()) return;
     String nodes =
         replicas.primaries().stream().map(NodeId::value).collect(Collectors.joining(" "));
-    String needs = replicas.groups().size() == 1 ? "" : " of the old and of the new replicas";
+    String needs =
+        replicas.groups().size() == 1
+            ? ""
+            : plan.isConditional()
+                ? " of each group of them"
+                : " of the old and of the new replicas";
     trace.note(
         "plans",
         self,
@@ -66,7 +71,10 @@ record ConsensusExplanation(Trace trace, NodeId self, ConsensusPlan plan) {
     if (!trace.isOn()) return;
     if (vote instanceof Vote.Denied denied) trace.note("refused", from, "it " + denied.text());
     else if (vote instanceof Vote.Promised it)
-      trace.note("answered", from, record(it.siblings()) + (it.isVoted() ? "" : ", not voted"));
+      trace.note(
+          "answered",
+          from,
+          record(it.siblings()) + (it.isVoted() || plan.isConditional() ? "" : ", not voted"));
     else trace.note("stored", from, "the proposal is synced");
   }
 
@@ -83,14 +91,19 @@ record ConsensusExplanation(Trace trace, NodeId self, ConsensusPlan plan) {
     if (why instanceof Refusal.ConditionFailed it)
       return "the condition does not hold; the key has "
           + (it.revision() == Condition.NO_VALUE ? "no value" : "revision " + it.revision());
+    if (why instanceof Refusal.CheckFailed) return "the condition does not hold";
     if (why instanceof Refusal.NoMajority it) return "rejected without a majority: " + it.why();
     if (why instanceof Refusal.Overloaded it) return "rejected, because " + it.what();
     if (why instanceof Refusal.NotReady it) return "rejected, because " + it.why();
     return why.mayBeApplied() ? "the outcome is unknown" : "rejected without a change";
   }
 
-  private static String record(Siblings siblings) {
+  private String record(Siblings siblings) {
     if (siblings.isEmpty()) return "not found";
+    if (plan.isConditional())
+      return siblings.isDeleted()
+          ? "tombstone"
+          : siblings.size() == 1 ? "value" : siblings.size() + " siblings";
     return (siblings.isDeleted() ? "tombstone" : "value")
         + " with revision "
         + Ballots.revisionOf(siblings)

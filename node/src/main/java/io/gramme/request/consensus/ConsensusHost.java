@@ -3,6 +3,7 @@ package io.gramme.request.consensus;
 import io.gramme.cluster.liveness.Lateness;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.model.NodeId;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import io.gramme.request.coordination.ReplicaSet;
 import io.gramme.request.coordination.running.Coordinators;
 import java.util.Optional;
@@ -25,8 +26,8 @@ public interface ConsensusHost {
   /** The functions of changes. */
   ChangeKinds changeKinds();
 
-  /** The highest promise of this node's replica of a partition; 0 if it is unknown. */
-  long highestPromise(int partition);
+  /** The highest promise of this node's replica of a partition, as far as it is known. */
+  Floor highestPromise(int partition);
 
   /** The clock for the time of a new version. */
   HybridClock clock();

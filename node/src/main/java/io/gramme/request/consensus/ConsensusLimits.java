@@ -3,7 +3,7 @@ package io.gramme.request.consensus;
 import java.time.Duration;
 
 /**
- * The limits of the requests for consistent keys.
+ * The limits of the requests for consensus rounds.
  *
  * @param phase time after which no response to a phase counts. A replica that has lost its votes
  *     waits longer than this before it enrols

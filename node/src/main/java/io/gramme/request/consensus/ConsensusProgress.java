@@ -1,5 +1,6 @@
 package io.gramme.request.consensus;
 
+import io.gramme.core.causality.Version;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,7 @@ public record ConsensusProgress(
    *
    * @param outcome the outcome if this revision is chosen
    */
-  public record Proposed(long revision, Decision outcome) {}
+  public record Proposed(long revision, Version proposal, Decision outcome) {}
 
   public ConsensusProgress {
     proposed = List.copyOf(proposed);
@@ -41,9 +42,9 @@ public record ConsensusProgress(
     return new ConsensusProgress(limits, endNanos, isConfirmed, attempts + 1, proposed, valueBytes);
   }
 
-  ConsensusProgress proposing(long revision, Decision outcome) {
+  ConsensusProgress proposing(long revision, Version proposal, Decision outcome) {
     List<Proposed> all = new ArrayList<>(proposed);
-    all.add(new Proposed(revision, outcome));
+    all.add(new Proposed(revision, proposal, outcome));
     return new ConsensusProgress(limits, endNanos, isConfirmed, attempts, all, valueBytes);
   }
 

@@ -16,9 +16,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * The requests for consistent keys on one node: those of its clients, and those that peers forward.
- * Each gets an actor of the node's coordinators, and counts toward their limits. The class acts
- * only through its ports, so a node and the simulation run the same code. Thread-safe.
+ * The requests for consensus rounds on one node: those of its clients, and those that peers
+ * forward. Each gets an actor of the node's coordinators, and counts toward their limits. The class
+ * acts only through its ports, so a node and the simulation run the same code. Thread-safe.
  */
 public final class ConsensusRequests {
 
@@ -40,6 +40,7 @@ public final class ConsensusRequests {
             new KeyQueues(limits),
             new KnownBallots(),
             new ContendedKeys(self),
+            new StoredVersions(),
             new ConcurrentHashMap<>());
   }
 
@@ -51,6 +52,16 @@ public final class ConsensusRequests {
    */
   public void submit(
       ConsensusPlan plan, Duration timeout, Trace trace, Consumer<Decision> callback) {
+    submit(plan, timeout, Duration.ZERO, trace, callback);
+  }
+
+  /** The same for a write that has waited for earlier keys of its batch. */
+  public void submit(
+      ConsensusPlan plan,
+      Duration timeout,
+      Duration queued,
+      Trace trace,
+      Consumer<Decision> callback) {
     Consumer<Decision> counting =
         decision -> {
           node.stats().count(outcome(plan, decision));
@@ -66,8 +77,14 @@ public final class ConsensusRequests {
                 limited(timeout),
                 plan.operation().bytes(),
                 trace,
-                (host, request) -> new OriginCoordinator(node, host, request, plan, counting),
+                (host, request) ->
+                    new OriginCoordinator(node, host, request, plan, queued, counting),
                 why -> counting.accept(new Decision.Refused(why))));
+  }
+
+  /** What the rounds and the renewals of this node have stored. */
+  public StoredVersions stored() {
+    return node.stored();
   }
 
   /** Processes a message of a peer. */
@@ -141,7 +158,8 @@ public final class ConsensusRequests {
       return plan.isRead() ? ConsensusOutcome.READ : ConsensusOutcome.WRITTEN;
     if (decision instanceof Decision.Changed) return ConsensusOutcome.APPLIED;
     if (!(decision instanceof Decision.Refused refused)) return ConsensusOutcome.NOTHING_TO_DELETE;
-    if (refused.why() instanceof Refusal.ConditionFailed) return ConsensusOutcome.CONDITION_FAILED;
+    if (refused.why() instanceof Refusal.ConditionFailed
+        || refused.why() instanceof Refusal.CheckFailed) return ConsensusOutcome.CONDITION_FAILED;
     return refused.why().mayBeApplied() ? ConsensusOutcome.UNKNOWN : ConsensusOutcome.REFUSED;
   }
 }

@@ -13,7 +13,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One read, write, delete or batch of changes of a consistent key (CASPaxos, Rystsov 2018).
+ * One read, write, delete or batch of changes of a consistent key (CASPaxos, Rystsov 2018), or one
+ * conditional write in an ordinary bucket.
  *
  * <pre>
  *   Idle ──attempt──► Preparing ──majority──► Accepting ──majority──► Finished
@@ -46,6 +47,7 @@ public sealed interface ConsensusRound
    * @param operation the request, with an expiry time in place of a lifetime
    * @param time time for a new version
    * @param batch for a change, the same changes in each attempt
+   * @param terms for a conditional write in an ordinary bucket
    */
   record Attempt(
       ReplicaSet replicas,
@@ -54,12 +56,13 @@ public sealed interface ConsensusRound
       long writerId,
       KeyOperation operation,
       HybridTime time,
-      ChangeBatch batch) {
+      ChangeBatch batch,
+      CheckTerms terms) {
 
     /** The attempt of a read or a write by the only coordinator. */
     public Attempt(
         ReplicaSet replicas, Reach reach, long ballot, KeyOperation operation, HybridTime time) {
-      this(replicas, reach, ballot, 0, operation, time, ChangeBatch.NONE);
+      this(replicas, reach, ballot, 0, operation, time, ChangeBatch.NONE, CheckTerms.NONE);
     }
   }
 

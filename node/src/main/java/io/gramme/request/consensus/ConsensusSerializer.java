@@ -104,7 +104,9 @@ public final class ConsensusSerializer extends BinarySerializer {
             },
             in ->
                 new KeyOperation.Change(
-                    in.readText(), in.readBlob(), readCondition(in), in.readBoolean())));
+                    in.readText(), in.readBlob(), readCondition(in), in.readBoolean())),
+        format(
+            3, KeyOperation.Conditional.class, ConditionalFormat::write, ConditionalFormat::read));
   }
 
   private static void writeCondition(Condition condition, ByteWriter out) {

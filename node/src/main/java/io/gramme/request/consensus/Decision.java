@@ -3,6 +3,7 @@ package io.gramme.request.consensus;
 import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.Proposals;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Blob;
 import io.gramme.request.coordination.ReadOutcome;
@@ -10,7 +11,7 @@ import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOutcome;
 import java.util.List;
 
-/** The outcome of a request for a consistent key, whether it reads or writes. */
+/** The outcome of a consensus round, whether it reads or writes. */
 public sealed interface Decision {
 
   /**
@@ -20,8 +21,10 @@ public sealed interface Decision {
    */
   record Chosen(Siblings siblings) implements Decision {
 
-    /** Names the revision of a value, and not its ballot, which a read can raise. */
+    /** That of a consistent key names the revision, and not the ballot, which a read can raise. */
     private Context context() {
+      if (Ballots.ballotOf(siblings) == 0 && Proposals.ballotOf(siblings) > 0)
+        return new Context(siblings.context(), "");
       if (siblings.isDeleted()) return Context.NONE;
       return new Context(Ballots.context(Ballots.revisionOf(siblings)), "");
     }

@@ -87,6 +87,7 @@ final class ForwardedCoordinator implements ConsensusCoordinator {
 
   @Override
   public void end() {
+    runner.end();
     request.end();
   }
 
@@ -97,7 +98,8 @@ final class ForwardedCoordinator implements ConsensusCoordinator {
     request.answered(plan.isRead() ? "read" : "write", plan.key().bucket().type(), isRefused);
     Address origin = forward.from();
     boolean isContended =
-        node.contended().onRequest(plan.key(), origin.node(), node.host().nanoTime());
+        !plan.isConditional()
+            && node.contended().onRequest(plan.key(), origin.node(), node.host().nanoTime());
     node.host()
         .send(
             origin.node(),

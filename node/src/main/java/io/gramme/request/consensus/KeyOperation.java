@@ -1,9 +1,11 @@
 package io.gramme.request.consensus;
 
+import io.gramme.core.causality.Reconciliation;
+import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Payload;
 
-/** What a request does with a consistent key. */
+/** What a request does with a key. All but {@link Conditional} concern a consistent key. */
 public sealed interface KeyOperation {
 
   /** The size of the value that the request holds. */
@@ -12,6 +14,37 @@ public sealed interface KeyOperation {
   /** What the request requires of the key. */
   default Condition condition() {
     return Condition.NONE;
+  }
+
+  /** Whether at most one of all requests with the same condition takes effect. */
+  default boolean excludesRivals() {
+    return condition().namesOneRevision();
+  }
+
+  /**
+   * A conditional write in an ordinary bucket.
+   *
+   * @param identity what the client has fixed, or {@link WriteIdentity#NONE}
+   */
+  record Conditional(
+      ConditionalWrite write,
+      WriteIdentity identity,
+      Reconciliation reconciliation,
+      Majorities majorities)
+      implements KeyOperation {
+    @Override
+    public long bytes() {
+      return write.payload().memoryBytes();
+    }
+
+    @Override
+    public boolean excludesRivals() {
+      return write.namesVersions();
+    }
+
+    Conditional with(Payload payload) {
+      return new Conditional(write.with(payload), identity, reconciliation, majorities);
+    }
   }
 
   /** Returns the current version. */

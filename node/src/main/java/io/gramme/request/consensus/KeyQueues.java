@@ -93,9 +93,9 @@ final class KeyQueues {
       if (queue.size() > limits.waitingPerKey())
         return full(limits.waitingPerKey() + " requests wait for this key");
       if (waiting >= limits.waiting())
-        return full(limits.waiting() + " requests wait for the keys of consistent types");
+        return full(limits.waiting() + " requests wait for the consensus rounds of their keys");
       if (waitingBytes + place.bytes > limits.waitingBytes())
-        return full(waitingBytes + " bytes of values wait for the keys of consistent types");
+        return full(waitingBytes + " bytes of values wait for the consensus rounds of their keys");
       count(place, 1);
     }
     queue.add(place);

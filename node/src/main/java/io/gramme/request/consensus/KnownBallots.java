@@ -1,12 +1,14 @@
 package io.gramme.request.consensus;
 
+import io.gramme.core.causality.HybridTime;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * For each partition, the highest ballot that this node has used or that has outbid it. A replica
- * promises each number once, so any ballot is safe. Thread-safe.
+ * For each partition, the highest ballot that this node has used or that has outbid it, and the
+ * highest horizon that a replica has required. A replica promises each number once, so any ballot
+ * is safe. Thread-safe.
  *
  * <p>Ballots follow the time in microseconds. Revisions therefore also grow where no promise has
  * survived: after a restore, and in a second ring.
@@ -25,6 +27,12 @@ final class KnownBallots {
   private static final long MAX_MICROS = 1L << 52;
 
   private final ConcurrentMap<Integer, Long> highest = new ConcurrentHashMap<>();
+  private final ConcurrentMap<Integer, HybridTime> horizons = new ConcurrentHashMap<>();
+
+  /** The highest horizon of a partition, now that this one is known too. */
+  HybridTime horizon(int partition, HybridTime known) {
+    return horizons.merge(partition, known, HybridTime::latest);
+  }
 
   /**
    * A ballot above all known ones. The first one after a start has no lag.

@@ -19,7 +19,8 @@ import java.util.function.Consumer;
 /**
  * The coordinator of a request on the node that has received it from the client. The round runs
  * here, so it waits for no particular node. Only a request that needs a ballot for a contended key
- * goes through a {@link ForwardRound}.
+ * goes through a {@link ForwardRound}, and so does each conditional write in an ordinary bucket:
+ * the loser of a duel there could not learn its outcome.
  */
 final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shell {
 
@@ -30,6 +31,7 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
   private final RequestHost host;
   private final RequestScope request;
   private final ConsensusPlan plan;
+  private final Duration queued;
   private final Consumer<Decision> callback;
   private final RoundRunner runner;
   private final ConsensusExplanation explanation;
@@ -45,6 +47,7 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
   private boolean mayForward;
 
   /**
+   * @param queued the time that the write has waited for earlier keys of its batch
    * @param callback receives the outcome once
    */
   OriginCoordinator(
@@ -52,7 +55,9 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
       RequestHost host,
       RequestScope request,
       ConsensusPlan plan,
+      Duration queued,
       Consumer<Decision> callback) {
+    this.queued = queued;
     this.node = node;
     this.host = host;
     this.request = request;
@@ -70,7 +75,15 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
           address.ifPresent(it -> node.mailboxes().remove(it.id()));
         });
     if (plan.isRead()) runner.read();
+    else if (plan.operation() instanceof KeyOperation.Conditional it) beginConditional(it);
     else chooseCoordinator();
+  }
+
+  private void beginConditional(KeyOperation.Conditional operation) {
+    request
+        .identities()
+        .refusalOfConditional(operation.identity(), queued)
+        .ifPresentOrElse(why -> reply(new Decision.Refused(why)), this::beginForwarding);
   }
 
   private void chooseCoordinator() {
@@ -165,6 +178,7 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
 
   @Override
   public void end() {
+    runner.end();
     request.end();
   }
 

@@ -1,12 +1,15 @@
 package io.gramme.request.consensus;
 
 import io.gramme.cluster.liveness.Lateness.Work;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.Durability;
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import io.gramme.replica.vnode.protocol.VoteProtocol;
 import io.gramme.request.coordination.Reach;
 import io.gramme.request.coordination.Refusal;
+import io.gramme.request.coordination.ReplicaSet;
 import io.gramme.request.coordination.running.RequestEvent;
 import io.gramme.request.coordination.running.RequestHost;
 import io.gramme.request.coordination.running.RequestScope;
@@ -28,6 +31,12 @@ final class PhaseMessages {
   /** The reachable replicas that have received a ballot, and have not responded since. */
   private final List<NodeId> silent = new ArrayList<>(0);
 
+  /** The primaries that have not stored the last proposal of a conditional write. */
+  private final List<NodeId> missing = new ArrayList<>(0);
+
+  private List<NodeId> voters = List.of();
+  private List<NodeId> primaries = List.of();
+  private long horizon = VoteProtocol.Prepare.CONSISTENT;
   private int phase;
   private long reservedBytes;
 
@@ -38,6 +47,16 @@ final class PhaseMessages {
     this.plan = plan;
   }
 
+  /**
+   * An attempt begins. Its further primaries, beyond the ring's N, have no vote: they return their
+   * record, and merge the proposal.
+   */
+  void begin(ReplicaSet voting, ConsensusRound.Attempt attempt) {
+    voters = voting.primaries();
+    primaries = attempt.replicas().primaries();
+    if (plan.isConditional()) horizon = attempt.terms().horizon().packed();
+  }
+
   /** The number of the last phase. */
   int phase() {
     return phase;
@@ -45,7 +64,8 @@ final class PhaseMessages {
 
   /**
    * A read or a change first asks one replica for a value of any size. A write needs the old value
-   * only to propose it again. If the round then lacks the value, it asks all replicas.
+   * only to propose it again. If the round then lacks the value, it asks all replicas. A
+   * conditional write in an ordinary bucket needs no value.
    *
    * @return the refusal if the node has no memory for the responses
    */
@@ -55,7 +75,7 @@ final class PhaseMessages {
     long wantedBytes = prepare.valueBytes() + prepare.valueBytes() / 4;
     if (!reserve(wantedBytes * prepare.to().size(), false))
       return Optional.of(request.bytesLimitReached());
-    boolean needsValue = !(plan.operation() instanceof KeyOperation.Write);
+    boolean needsValue = !(plan.operation() instanceof KeyOperation.Write) && !plan.isConditional();
     boolean hasSource = wantedBytes == 0 && needsValue && reserve(request.maxValueBytes(), true);
     Reach reach = request.reach();
     NodeId source = reach.sourceAmong(prepare.to(), self).orElse(prepare.to().get(0));
@@ -65,15 +85,16 @@ final class PhaseMessages {
       long omitAboveBytes =
           hasSource && to.equals(source)
               ? request.maxValueBytes()
-              : Math.max(wantedBytes, RequestScope.LARGE_BYTES);
+              : plan.isConditional() ? 0 : Math.max(wantedBytes, RequestScope.LARGE_BYTES);
       var command =
           new VoteProtocol.Prepare(
               request.numberOf(phase),
               plan.partition(),
               prepare.stamp(),
               plan.key(),
-              prepare.ballot(),
+              voters.contains(to) ? prepare.ballot() : 0,
               omitAboveBytes,
+              horizon,
               request.deadlineMillis(),
               request.replies());
       // A promise can wait for the disk, and mostly does not.
@@ -88,6 +109,7 @@ final class PhaseMessages {
     phase = accept.phase();
     long number = request.numberOf(phase);
     long bytes = accept.proposal().payload().memoryBytes();
+    if (plan.isConditional()) awaitAll(accept.to());
     for (NodeId to : accept.to()) {
       if (!request.hasRoomFor(to, number, bytes)) {
         host.enqueue(
@@ -95,23 +117,53 @@ final class PhaseMessages {
         continue;
       }
       request.sendTimed(
-          to,
-          Work.WRITE,
-          new VoteProtocol.Accept(
-              number,
-              plan.partition(),
-              accept.stamp(),
-              plan.key(),
-              accept.proposal(),
-              plan.replicas(),
-              request.deadlineMillis(),
-              request.replies()));
+          to, Work.WRITE, voters.contains(to) ? vote(accept, number) : merge(accept, number));
     }
+  }
+
+  private void awaitAll(List<NodeId> asked) {
+    missing.clear();
+    missing.addAll(primaries);
+    silent.clear();
+    for (NodeId to : asked) if (request.reach().contains(to)) silent.add(to);
+  }
+
+  private VnodeProtocol.Command vote(ConsensusEffect.Accept accept, long number) {
+    return new VoteProtocol.Accept(
+        number,
+        plan.partition(),
+        accept.stamp(),
+        plan.key(),
+        accept.proposal(),
+        plan.policy(),
+        request.deadlineMillis(),
+        request.replies());
+  }
+
+  private VnodeProtocol.Command merge(ConsensusEffect.Accept accept, long number) {
+    return new VnodeProtocol.Merge(
+        number,
+        plan.partition(),
+        accept.stamp(),
+        plan.key(),
+        Siblings.of(accept.proposal()),
+        plan.policy(),
+        VnodeProtocol.MergeCause.WRITE,
+        Durability.SYNC,
+        request.deadlineMillis(),
+        request.replies());
+  }
+
+  /** Has anti-entropy bring the proposal to the primaries that may lack it. */
+  void repairMissing() {
+    for (NodeId primary : missing) request.requireRepair(primary, plan.partition());
   }
 
   /** What a response means to the round. */
   Vote onReplied(VnodeProtocol.Reply reply) {
-    silent.remove(reply.from());
+    boolean isCurrent = RequestScope.phaseOf(reply.request()) == phase;
+    if (isCurrent || missing.isEmpty()) silent.remove(reply.from());
+    if (isCurrent && reply instanceof VnodeProtocol.Stored) missing.remove(reply.from());
     if (reply instanceof VoteProtocol.Promised it)
       return new Vote.Promised(it.siblings(), it.isVoted(), it.omittedBytes());
     if (reply instanceof VnodeProtocol.Stored) return new Vote.Accepted();
@@ -121,7 +173,8 @@ final class PhaseMessages {
 
   /**
    * Whether a response is worth waiting for after the outcome. A distant replica with a higher
-   * floor would otherwise reject all proposals of this node, and no round would learn that floor.
+   * floor would otherwise reject all proposals of this node, and no round would learn that floor. A
+   * replica that stores a conditional write needs no repair.
    */
   boolean isListening() {
     return !silent.isEmpty();

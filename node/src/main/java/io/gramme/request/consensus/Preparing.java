@@ -17,6 +17,7 @@ import io.gramme.request.consensus.ConsensusEffect.Retry;
 import io.gramme.request.consensus.ConsensusEffect.StartTimer;
 import io.gramme.request.coordination.Refusal;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** A {@link ConsensusRound} has sent {@code Prepare}, and decides what follows from a majority. */
@@ -32,7 +33,9 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
 
   static Step<ConsensusRound, ConsensusEffect> begin(
       ConsensusProgress progress, Attempt attempt, Now now) {
-    Votes votes = Votes.begin(attempt.replicas(), attempt.reach());
+    int required =
+        attempt.operation() instanceof KeyOperation.Conditional it ? it.majorities().required() : 0;
+    Votes votes = Votes.begin(attempt.replicas(), required, attempt.reach());
     if (!votes.canBeGranted()) return Idle.failed(progress, votes, now);
     Duration time = progress.phaseTime(now.nanos());
     int number = 2 * progress.attempts() - 1;
@@ -81,6 +84,7 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
    */
   private Step<ConsensusRound, ConsensusEffect> decide(Now now, boolean mayWait) {
     if (progress.hasEnded(now.nanos())) return onRefusal(EXHAUSTED);
+    if (attempt.operation() instanceof KeyOperation.Conditional it) return check(it, now, mayWait);
     Finding found = Finding.of(phase.votes()).asOf(now.millis());
     if (progress.hasProposed()) {
       if (attempt.ballot() == 0 && !found.isChosen()) return askAgain(found, now, mayWait);
@@ -115,6 +119,18 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
     if (!progress.isConfirmed()) return awaitConfirmation(now, mayWait);
     Version proposal = successorOf(found, write.payload(), attempt.time());
     return replace(proposal, new Decision.Chosen(Siblings.of(proposal)), now);
+  }
+
+  private Step<ConsensusRound, ConsensusEffect> check(
+      KeyOperation.Conditional operation, Now now, boolean mayWait) {
+    List<Version> proposed =
+        progress.proposed().stream().map(ConsensusProgress.Proposed::proposal).toList();
+    var checking = new Checking(operation, phase.votes().merged(), proposed, now.millis());
+    Checking.Verdict verdict = checking.verdict(attempt.ballot(), attempt.time(), attempt.terms());
+    if (verdict instanceof Checking.Decided it) return Finished.with(it.decision());
+    if (!progress.isConfirmed()) return awaitConfirmation(now, mayWait);
+    Version proposal = ((Checking.Propose) verdict).proposal();
+    return replace(proposal, checking.outcomeOf(proposal), now);
   }
 
   /** A rival's next version may soon be chosen. Without a rival, the round needs a ballot. */
@@ -168,7 +184,7 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
 
   private Step<ConsensusRound, ConsensusEffect> replace(
       Version proposal, Decision outcome, Now now) {
-    return accept(progress.proposing(attempt.ballot(), outcome), proposal, outcome, now);
+    return accept(progress.proposing(attempt.ballot(), proposal, outcome), proposal, outcome, now);
   }
 
   /**

@@ -5,11 +5,13 @@ import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.machine.Step;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.model.Payload;
 import io.gramme.core.model.Value;
 import io.gramme.core.patch.ChangeTime;
 import io.gramme.platform.stats.Metric;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.replica.vnode.protocol.VoteProtocol;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import io.gramme.request.consensus.ConsensusRound.Attempt;
 import io.gramme.request.consensus.ConsensusRound.Now;
 import io.gramme.request.coordination.Refusal;
@@ -68,6 +70,7 @@ final class RoundRunner implements ConsensusEffect.Shell {
   private boolean givesUp;
 
   private boolean isConfirmed;
+  private boolean isAccepted;
 
   /** The outcome of a write that waits behind its rivals, see {@link #reply}. */
   private Optional<Decision> withheld = Optional.empty();
@@ -207,9 +210,11 @@ final class RoundRunner implements ConsensusEffect.Shell {
 
   /** A late rejection counts for no phase, but the next ballot must exceed it. */
   void onReplied(VnodeProtocol.Reply reply) {
-    if (reply instanceof VoteProtocol.Outbid outbid)
+    if (reply instanceof VoteProtocol.Outbid outbid) {
       node.ballots()
-          .observe(plan.partition(), outbid.number() + (lostDuels > 0 ? LEAD_IN_DUEL : 0));
+          .observe(plan.partition(), outbid.floor().ballot() + (lostDuels > 0 ? LEAD_IN_DUEL : 0));
+      node.ballots().horizon(plan.partition(), outbid.floor().horizon());
+    }
     if (reply instanceof VoteProtocol.Promised promised && plan.isRead())
       node.ballots().observe(plan.partition(), Ballots.ballotOf(promised.siblings()));
     Vote vote = messages.onReplied(reply);
@@ -245,6 +250,11 @@ final class RoundRunner implements ConsensusEffect.Shell {
     return round instanceof ConsensusRound.Finished && messages.isListening();
   }
 
+  /** The request ends. Plain reads of few replicas must find a conditional write too. */
+  void end() {
+    if (isAccepted) messages.repairMissing();
+  }
+
   Duration timeLeft() {
     return Duration.ofNanos(Math.max(0, endNanos - host.nanoTime()));
   }
@@ -252,15 +262,16 @@ final class RoundRunner implements ConsensusEffect.Shell {
   private void attempt() {
     wait = Wait.NOTHING;
     ConsensusHost local = node.host();
-    Optional<ReplicaSet> replicas = local.replicas(plan.partition(), plan.replicas());
+    Optional<ReplicaSet> voters = local.replicas(plan.partition(), plan.replicas());
+    Optional<ReplicaSet> replicas = voters.flatMap(it -> node.replicasOf(plan, it));
     if (replicas.isEmpty()) {
       apply(round.onRefusal(NOT_SERVING));
       return;
     }
+    Floor own = local.highestPromise(plan.partition());
     long ballot =
         isInQueue && !givesUp
-            ? node.ballots()
-                .next(plan.partition(), local.highestPromise(plan.partition()), local.wallMillis())
+            ? node.ballots().next(plan.partition(), own.ballot(), local.wallMillis())
             : 0;
     explanation.planned(replicas.get());
     HybridClock clock = local.clock();
@@ -272,8 +283,18 @@ final class RoundRunner implements ConsensusEffect.Shell {
             node.writerId(),
             expiring(clock),
             clock.now(),
-            batch(clock));
+            batch(clock),
+            terms(own));
+    messages.begin(voters.get(), attempt);
     apply(round.onAttempt(attempt, now()));
+  }
+
+  private CheckTerms terms(Floor own) {
+    if (!(plan.operation() instanceof KeyOperation.Conditional it)) return CheckTerms.NONE;
+    return new CheckTerms(
+        node.ballots().horizon(plan.partition(), own.horizon()),
+        request.vectorLimit(),
+        versions -> node.stored().contains(plan.key(), versions, it.majorities().required()));
   }
 
   private ChangeBatch batch(HybridClock clock) {
@@ -286,10 +307,17 @@ final class RoundRunner implements ConsensusEffect.Shell {
 
   /** A lifetime counts from the attempt, so the wait for the key does not shorten a lease. */
   private KeyOperation expiring(HybridClock clock) {
-    if (!(plan.operation() instanceof KeyOperation.Write write
-        && write.payload() instanceof Value value)) return plan.operation();
-    Value expiring = value.expiring(value.expiry().writtenAt(clock.expiryStartMillis(value)));
-    return new KeyOperation.Write(write.condition(), expiring);
+    if (plan.operation() instanceof KeyOperation.Conditional it)
+      return it.with(expiring(it.write().payload(), clock));
+    return plan.operation() instanceof KeyOperation.Write it
+        ? new KeyOperation.Write(it.condition(), expiring(it.payload(), clock))
+        : plan.operation();
+  }
+
+  private static Payload expiring(Payload payload, HybridClock clock) {
+    return payload instanceof Value value
+        ? value.expiring(value.expiry().writtenAt(clock.expiryStartMillis(value)))
+        : payload;
   }
 
   private Now now() {
@@ -339,6 +367,7 @@ final class RoundRunner implements ConsensusEffect.Shell {
         retry.hasLostDuel()
             && isForwarded
             && !plan.isRead()
+            && !plan.isConditional()
             && request.timeout().minus(timeLeft()).compareTo(node.limits().phase()) > 0;
     Duration maxPause = retry.maxPause();
     if (maxPause.isZero()) {
@@ -369,9 +398,14 @@ final class RoundRunner implements ConsensusEffect.Shell {
   public void reply(Decision ofRound) {
     for (int i = 0; i < taken.size(); i++) taken.get(i).complete(ofRound.ofChange(i + 1));
     Decision decision = ofRound.ofChange(0);
+    if (plan.operation() instanceof KeyOperation.Conditional it
+        && decision instanceof Decision.Chosen chosen
+        && chosen.siblings().firstExpiryMillis().isPresent())
+      node.stored().add(plan.key(), chosen.siblings(), it.majorities().required());
+    isAccepted = !(decision instanceof Decision.Refused);
     boolean hasWon =
         (decision instanceof Decision.Chosen || decision instanceof Decision.Changed)
-            && plan.operation().condition().namesOneRevision();
+            && plan.operation().excludesRivals();
     if (!hasWon || !node.queues().moveToEnd(place)) {
       respond(decision);
       return;

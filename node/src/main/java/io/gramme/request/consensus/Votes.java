@@ -1,5 +1,6 @@
 package io.gramme.request.consensus;
 
+import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.quorum.Tally.Group;
 import io.gramme.request.consensus.Vote.Awaited;
@@ -14,23 +15,24 @@ import java.util.function.Predicate;
  * The responses to one phase. A majority is a majority of each group of the replica set. Fallbacks
  * and learners take no part.
  *
+ * @param required the fewest responses of a majority; 0 if its groups suffice
  * @param slots the state of each primary, in their order
  */
-public record Votes(ReplicaSet replicas, List<Vote> slots) {
+public record Votes(ReplicaSet replicas, int required, List<Vote> slots) {
 
   public Votes {
     slots = List.copyOf(slots);
   }
 
   /** No response yet. A primary that is neither reachable nor suspected is not asked. */
-  static Votes begin(ReplicaSet replicas, Reach reach) {
+  static Votes begin(ReplicaSet replicas, int required, Reach reach) {
     List<Vote> slots = new ArrayList<>(replicas.primaries().size());
     for (NodeId primary : replicas.primaries()) {
       if (reach.contains(primary))
         slots.add(reach.isPrompt(primary) ? Awaited.REACHABLE : Awaited.LATE);
       else slots.add(reach.suspected().contains(primary) ? Awaited.SUSPECTED : Denied.DOWN);
     }
-    return new Votes(replicas, slots);
+    return new Votes(replicas, required, slots);
   }
 
   /** No response yet to the next phase, which asks the same nodes. */
@@ -38,7 +40,7 @@ public record Votes(ReplicaSet replicas, List<Vote> slots) {
     List<Vote> next = new ArrayList<>(slots.size());
     for (Vote vote : slots)
       next.add(vote == Denied.DOWN || vote instanceof Awaited ? vote : Awaited.REACHABLE);
-    return new Votes(replicas, next);
+    return new Votes(replicas, required, next);
   }
 
   /** Counts the first response of a primary, and no other. */
@@ -47,7 +49,7 @@ public record Votes(ReplicaSet replicas, List<Vote> slots) {
     if (slot < 0 || !(slots.get(slot) instanceof Awaited)) return this;
     List<Vote> next = new ArrayList<>(slots);
     next.set(slot, vote);
-    return new Votes(replicas, next);
+    return new Votes(replicas, required, next);
   }
 
   /** The primaries that have not responded. */
@@ -56,6 +58,14 @@ public record Votes(ReplicaSet replicas, List<Vote> slots) {
     for (int slot = 0; slot < slots.size(); slot++)
       if (slots.get(slot) instanceof Awaited) nodes.add(replicas.primaries().get(slot));
     return nodes;
+  }
+
+  /** The records of all promises. */
+  Siblings merged() {
+    Siblings merged = Siblings.NONE;
+    for (Vote vote : slots)
+      if (vote instanceof Vote.Promised it) merged = merged.merge(it.siblings());
+    return merged;
   }
 
   boolean has(Vote vote) {
@@ -109,7 +119,9 @@ public record Votes(ReplicaSet replicas, List<Vote> slots) {
       for (int slot : group.slots()) if (counts.test(slots.get(slot))) count++;
       if (2 * count <= group.size()) return false;
     }
-    return true;
+    int count = 0;
+    for (Vote vote : slots) if (counts.test(vote)) count++;
+    return count >= required;
   }
 
   /** Why a phase has failed. Silent replicas are a reason only if they could have saved it. */
@@ -121,6 +133,8 @@ public record Votes(ReplicaSet replicas, List<Vote> slots) {
       else if (slots.get(slot) instanceof Awaited && canBeGranted())
         sentences.add(node + " does not respond");
     }
+    if (required > slots.size() / 2 + 1)
+      sentences.add("the quorums of the request need " + required);
     return String.join(", ", sentences);
   }
 

@@ -153,6 +153,11 @@ public final class OutcomeFormats {
             15,
             NoMajority.class,
             (it, out) -> out.writeText(it.why()),
-            in -> new NoMajority(in.readText())));
+            in -> new NoMajority(in.readText())),
+        format(
+            16,
+            Refusal.CheckFailed.class,
+            (it, out) -> out.writeVarLong(it.index()),
+            in -> new Refusal.CheckFailed(in.readVarInt())));
   }
 }

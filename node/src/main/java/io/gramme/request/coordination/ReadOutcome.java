@@ -47,6 +47,19 @@ public sealed interface ReadOutcome {
       this(siblings, context, List.of());
     }
 
+    /**
+     * What a client receives of the merged records of some replicas.
+     *
+     * @param stored at least one version
+     * @param fastest see {@link Context#fastest}
+     */
+    public static Found of(
+        Siblings stored, Reconciliation rule, String fastest, List<NodeId> holders) {
+      Siblings withHidden = rule.forReader(stored);
+      Context context = new Context(withHidden.context(), fastest);
+      return new Found(rule.resolve(stored).distinct(), context, holders, withHidden);
+    }
+
     /** The outcome with another form of the same versions. */
     public Found showing(Siblings shown) {
       return new Found(shown, context, holders);

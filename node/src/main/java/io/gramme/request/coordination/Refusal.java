@@ -182,7 +182,7 @@ public sealed interface Refusal {
   /**
    * The write may have been applied, and a second attempt could take effect too: the coordinator of
    * an increment failed before it responded, a repeat came too late to be recognized, or a proposal
-   * for a consistent key has reached no known majority.
+   * has reached no known majority.
    */
   record OutcomeUnknown() implements Refusal {}
 
@@ -214,7 +214,14 @@ public sealed interface Refusal {
   record ConditionFailed(long revision, long modifiedMillis) implements Refusal {}
 
   /**
-   * No majority of the replicas of a consistent key has voted. Nothing was written.
+   * A check of a conditional write in an ordinary bucket does not hold. Nothing was written.
+   *
+   * @param index the position of the first such check, from 0
+   */
+  record CheckFailed(int index) implements Refusal {}
+
+  /**
+   * No majority of the replicas of a key has voted. Nothing was written.
    *
    * @param why the replicas that did not vote, with their reasons
    */

@@ -6,6 +6,7 @@ import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.Stage;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The nodes that store a key for one request.
@@ -73,6 +74,19 @@ public record ReplicaSet(
   public static ReplicaSet unfenced(List<NodeId> primaries) {
     return new ReplicaSet(
         primaries, Group.ofAll(primaries.size()), List.of(), VnodeProtocol.UNFENCED);
+  }
+
+  /** The set in which a quorum is one of both sets. It has no learners, and the earlier stamp. */
+  public ReplicaSet and(ReplicaSet other) {
+    List<NodeId> all =
+        Stream.concat(primaries.stream(), other.primaries.stream()).distinct().toList();
+    List<Group> both = Stream.concat(groupsAmong(all), other.groupsAmong(all)).distinct().toList();
+    return new ReplicaSet(all, both, List.of(), Math.min(stamp, other.stamp));
+  }
+
+  private Stream<Group> groupsAmong(List<NodeId> all) {
+    return groups.stream()
+        .map(it -> new Group(it.slots().stream().map(primaries::get).map(all::indexOf).toList()));
   }
 
   /** The size of the larger group. Quorum words such as "quorum" and "all" refer to it. */

@@ -192,8 +192,8 @@ public record RequestPlanner(Ring ring, BucketProperties bucket) {
     }
   }
 
-  /** The payload that a consistent write proposes. A value keeps a time of expiry that it has. */
-  public Payload ofConsistentWrite(Payload payload, WriteOptions options) {
+  /** The payload that a round proposes. A value keeps a time of expiry that it has. */
+  public Payload ofProposal(Payload payload, WriteOptions options) {
     return payload instanceof Value value && value.expiry() instanceof Expiry.At
         ? payload
         : expiring(payload, options);

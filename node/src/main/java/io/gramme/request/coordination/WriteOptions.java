@@ -96,6 +96,17 @@ public record WriteOptions(
         w, pw, dw, nodeConfirms, syncOnWrite, timeout, lifetime, other, queued, trace);
   }
 
+  /** Options that ask for a majority of the replicas. */
+  public static WriteOptions ofMajority(Duration timeout) {
+    return new WriteOptions(
+        Quorum.QUORUM,
+        Quorum.DEFAULT,
+        Quorum.DEFAULT,
+        Quorum.DEFAULT,
+        SyncOnWrite.DEFAULT,
+        timeout);
+  }
+
   /** Options that leave everything to the bucket. */
   public static WriteOptions defaults(Duration timeout) {
     return new WriteOptions(

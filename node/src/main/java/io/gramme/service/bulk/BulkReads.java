@@ -105,8 +105,7 @@ public final class BulkReads {
    * finds only the keys whose tombstones have missed a majority, so writes must need no more.
    */
   public boolean allowsRangeDeletion() {
-    return properties.allowsRenewedVersions()
-        && properties.atLeastQuorumOfWrites().equals(Quorum.QUORUM);
+    return properties.isLastWriteWins() && properties.atLeastQuorumOfWrites().equals(Quorum.QUORUM);
   }
 
   /**

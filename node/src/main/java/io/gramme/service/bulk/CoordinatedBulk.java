@@ -172,7 +172,7 @@ public final class CoordinatedBulk implements BulkRecords {
   public CompletionStage<Optional<Deleted>> delete(Start start) {
     long readMillis = view.nowMillis();
     long lastBatchNanos = System.nanoTime() + LAST_BATCH.toNanos();
-    return read(start, BulkReads::allowsRangeDeletion)
+    return read(start, it -> it.allowsRangeDeletion() && view.writesFormat6())
         .thenCompose(
             range ->
                 range

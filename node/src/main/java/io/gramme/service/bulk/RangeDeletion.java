@@ -1,7 +1,8 @@
 package io.gramme.service.bulk;
 
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.Proposals;
 import io.gramme.core.causality.Siblings;
-import io.gramme.core.causality.YieldingDelete;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
@@ -47,7 +48,8 @@ public final class RangeDeletion {
         items.add(
             new RecordBatch.Item(
                 new Key(bucket, entry.name()),
-                new YieldingDelete(read, readMillis).tombstone(writerId)));
+                Siblings.of(
+                    Proposals.tombstoneAfter(read, HybridTime.ofMillis(readMillis), writerId))));
     }
     return new RecordBatch(items);
   }

@@ -13,9 +13,11 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
+import io.gramme.core.patch.ChangeTime;
 import io.gramme.platform.stats.Metric;
 import io.gramme.platform.stats.NodeStats;
 import io.gramme.request.consensus.Condition;
+import io.gramme.request.consensus.ConditionalWrite;
 import io.gramme.request.consensus.ConsensusPlan;
 import io.gramme.request.consensus.ConsensusRequests;
 import io.gramme.request.consensus.Decision;
@@ -53,16 +55,12 @@ import org.apache.pekko.actor.typed.ActorSystem;
  */
 public final class CoordinatedKeyValue implements KeyValue {
 
-  /** They take 1 MiB. */
-  private static final int STORED_RENEWALS = 1 << 17;
-
   private final NodeView view;
   private final Planners planners;
   private final ActorRef<Coordinators.Command> coordinators;
   private final ConsensusRequests consensus;
   private final AwaitedRequests awaited;
   private final RequestFigures figures;
-  private final Renewals renewals;
   private final NodeStats stats;
   private final LongSupplier wallMillis;
   private final boolean isMeasured;
@@ -86,8 +84,6 @@ public final class CoordinatedKeyValue implements KeyValue {
     this.consensus = consensus;
     this.figures = new RequestFigures(stats);
     this.awaited = new AwaitedRequests(system);
-    this.renewals =
-        new Renewals(view, coordinators, awaited, stats, new StoredRenewals(STORED_RENEWALS));
     this.stats = stats;
     this.wallMillis = wallMillis;
     this.isMeasured = true;
@@ -103,7 +99,6 @@ public final class CoordinatedKeyValue implements KeyValue {
     this.consensus = other.consensus;
     this.figures = other.figures;
     this.awaited = other.awaited;
-    this.renewals = other.renewals;
     this.stats = other.stats;
     this.wallMillis = other.wallMillis;
     this.isMeasured = isMeasured;
@@ -208,13 +203,13 @@ public final class CoordinatedKeyValue implements KeyValue {
   @Override
   public CompletionStage<WriteOutcome> putIf(
       Key key, Condition condition, Value value, WriteOptions options) {
-    return writeIf(key, condition, value, options);
+    return writeByVote(key, condition, value, options);
   }
 
   @Override
   public CompletionStage<WriteOutcome> deleteIf(
       Key key, Condition condition, WriteOptions options) {
-    return writeIf(key, condition, new Tombstone(), options);
+    return writeByVote(key, condition, new Tombstone(), options);
   }
 
   @Override
@@ -238,18 +233,34 @@ public final class CoordinatedKeyValue implements KeyValue {
   }
 
   @Override
-  public CompletionStage<RenewalOutcome> renew(Key key, ReadOptions reading, WriteOptions options) {
-    long untilMillis = nowMillis() + options.timeout().toMillis();
-    return get(key, reading)
-        .thenCompose(
-            read -> {
-              Optional<RequestPlanner> planner = planners.of(key);
-              if (planner.isPresent() && read instanceof ReadOutcome.Found found)
-                return renewals.write(planner.get(), key, found, options, untilMillis);
-              Optional<Refusal> failure =
-                  planner.isEmpty() ? Optional.of(planners.notReady()) : Optional.empty();
-              return CompletableFuture.completedStage(new RenewalOutcome(read, failure));
-            });
+  public CompletionStage<WriteOutcome> writeIf(
+      Key key, ConditionalWrite write, ReadOptions reading, WriteOptions options) {
+    if (!view.writesFormat6())
+      return new WeakConditions(this, key, write, options).perform(reading);
+    long startNanos = System.nanoTime();
+    Optional<RequestPlanner> planner = planners.of(key).filter(it -> !it.bucket().isConsistent());
+    if (planner.isEmpty()) return writeRefused(figures.failed(key, planners.notReady()));
+    RequestPlanner.Planned<ConsensusPlan> planned =
+        ConsensusPlan.ofCondition(
+            planner.get(), view.antiEntropy().raised(), key, write, reading, options);
+    if (planned instanceof Impossible<ConsensusPlan> it) return writeRefused(it.why());
+    ConsensusPlan plan = ((Plan<ConsensusPlan>) planned).plan();
+    stats.writes().begin();
+    return awaited
+        .<Decision>ask(
+            options.timeout(),
+            new Decision.Refused(new Refusal.TimedOut()),
+            replyTo ->
+                consensus.submit(
+                    plan, options.timeout(), options.queued(), options.trace(), replyTo))
+        .thenApply(it -> ended(key, it.ofWrite().asOf(nowMillis()), startNanos, options));
+  }
+
+  @Override
+  public CompletionStage<ReadOutcome> renew(Key key, ReadOptions reading, WriteOptions options) {
+    return new Renewals(
+            this, consensus.stored(), () -> new ChangeTime(view.nowMillis(), view.time()))
+        .renew(key, reading, options);
   }
 
   @Override
@@ -273,10 +284,10 @@ public final class CoordinatedKeyValue implements KeyValue {
   }
 
   @Override
-  public boolean allowsRenewedVersions(Key key) {
+  public boolean isLastWriteWins(Key key) {
     return view.catalog()
         .flatMap(catalog -> catalog.of(key.bucket()))
-        .filter(BucketProperties::allowsRenewedVersions)
+        .filter(BucketProperties::isLastWriteWins)
         .isPresent();
   }
 
@@ -316,7 +327,7 @@ public final class CoordinatedKeyValue implements KeyValue {
     Optional<RequestPlanner> planner = planners.of(key);
     if (planner.isEmpty()) return writeRefused(figures.failed(key, planners.notReady()));
     if (planner.get().bucket().isConsistent())
-      return writeIf(key, Condition.of(seen, Condition.NONE), payload, options);
+      return writeByVote(key, Condition.of(seen, Condition.NONE), payload, options);
     RequestPlanner.Planned<WritePlan> planned = planner.get().write(key, seen, payload, options);
     if (planned instanceof Impossible<WritePlan> impossible) return writeRefused(impossible.why());
     WritePlan plan = ((Plan<WritePlan>) planned).plan();
@@ -348,16 +359,15 @@ public final class CoordinatedKeyValue implements KeyValue {
             });
   }
 
-  /** Runs a write as a consensus round. A type that is not consistent has no voters. */
-  private CompletionStage<WriteOutcome> writeIf(
+  /** Writes a key of a consistent type. */
+  private CompletionStage<WriteOutcome> writeByVote(
       Key key, Condition condition, Payload payload, WriteOptions options) {
     long startNanos = System.nanoTime();
     Optional<RequestPlanner> planner = planners.of(key).filter(it -> it.bucket().isConsistent());
     if (planner.isEmpty()) return writeRefused(figures.failed(key, planners.notReady()));
     if (payload instanceof DataTypeUpdate) return writeRefused(new Refusal.WrongDataType());
     stats.writes().begin();
-    var write =
-        new KeyOperation.Write(condition, planner.get().ofConsistentWrite(payload, options));
+    var write = new KeyOperation.Write(condition, planner.get().ofProposal(payload, options));
     return decide(planner.get(), key, write, options.timeout(), options.trace())
         .thenApply(decision -> ended(key, decision.ofWrite(), startNanos, options));
   }

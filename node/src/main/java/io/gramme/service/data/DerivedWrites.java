@@ -4,6 +4,8 @@ import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.datatypes.Operation;
 import io.gramme.core.model.Key;
+import io.gramme.core.model.Value;
+import io.gramme.request.consensus.ConditionalWrite;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.Refusal;
@@ -30,7 +32,26 @@ public interface DerivedWrites {
   CompletionStage<ReadOutcome> getState(Key key, ReadOptions options);
 
   /** Whether the bucket of a key has values without siblings, and is not consistent. */
-  boolean allowsRenewedVersions(Key key);
+  boolean isLastWriteWins(Key key);
+
+  /**
+   * Writes a value.
+   *
+   * @param seen the context of the client's last read, {@link Context#NONE} for none
+   */
+  CompletionStage<WriteOutcome> put(Key key, Context seen, Value value, WriteOptions options);
+
+  /**
+   * Writes or deletes a key of an ordinary type if the checks hold, in one atomic step. It needs a
+   * majority of the primaries. A value that has an expiry time keeps it.
+   *
+   * <p>After a refusal that {@linkplain Refusal#mayBeApplied may be applied}, the write takes
+   * effect at most once, perhaps later. After every other one, this call has changed nothing.
+   *
+   * @param reading gives only its quorums
+   */
+  CompletionStage<WriteOutcome> writeIf(
+      Key key, ConditionalWrite write, ReadOptions reading, WriteOptions options);
 
   /**
    * Updates a key whose bucket has a convergent data type. In the type {@code default}, it
@@ -120,7 +141,7 @@ public interface DerivedWrites {
     Context earlier = found.contextFor(options.identity());
     // With last-write-wins, the time of the write replaces all earlier versions.
     if (earlier.equals(found.context())
-        || allowsRenewedVersions(key) && found.siblings().dataType().isEmpty())
+        || isLastWriteWins(key) && found.siblings().dataType().isEmpty())
       return write.apply(earlier);
     // Deletes have nothing to spare, and a first attempt is sent back for a later time.
     if (found.siblings().isDeleted() || options.identity().isCorrectable())

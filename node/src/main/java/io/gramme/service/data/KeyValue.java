@@ -1,6 +1,5 @@
 package io.gramme.service.data;
 
-import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Value;
@@ -77,13 +76,6 @@ public interface KeyValue extends DerivedWrites {
   Optional<ReadTargets> targets(Key key);
 
   /**
-   * Writes a value.
-   *
-   * @param seen the context of the client's last read, {@link Context#BLIND} for none
-   */
-  CompletionStage<WriteOutcome> put(Key key, Context seen, Value value, WriteOptions options);
-
-  /**
    * Writes a value to a key of a consistent type if the condition holds, in one atomic step. Of the
    * options, only the timeout, the lifetime and the trace apply. A value that has an expiry time
    * keeps it.
@@ -111,10 +103,10 @@ public interface KeyValue extends DerivedWrites {
   CompletionStage<Decision> change(Key key, KeyOperation.Change change, WriteOptions options);
 
   /**
-   * Reads a key whose bucket {@linkplain #allowsRenewedVersions allows it}, and extends the
-   * lifetime of its value.
+   * Extends the lifetime of a value in a bucket {@linkplain #isLastWriteWins without siblings}.
    *
-   * @param options with a lifetime above 0; the read and the write share its timeout
+   * @param options with a lifetime above 0; the reads and the writes share its timeout
+   * @return the key with its new expiry, or as it is if it has no value that expires
    */
-  CompletionStage<RenewalOutcome> renew(Key key, ReadOptions reading, WriteOptions options);
+  CompletionStage<ReadOutcome> renew(Key key, ReadOptions reading, WriteOptions options);
 }

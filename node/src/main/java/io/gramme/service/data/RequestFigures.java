@@ -27,11 +27,12 @@ record RequestFigures(NodeStats stats) {
     }
   }
 
-  /** A failed condition is a result, as in an ordinary type. */
+  /** A failed condition is a result. */
   void writeEnded(Key key, WriteOutcome outcome, long startNanos, Duration timeout) {
     long tookNanos = System.nanoTime() - startNanos;
     if (outcome instanceof WriteOutcome.Refused refused
-        && !(refused.why() instanceof Refusal.ConditionFailed)) {
+        && !(refused.why() instanceof Refusal.ConditionFailed)
+        && !(refused.why() instanceof Refusal.CheckFailed)) {
       stats.count(Metric.WRITES_REFUSED);
       recordRefused(stats.writes(), tookNanos, failed(key, refused.why()), timeout);
     } else {

@@ -1,5 +1,6 @@
 package io.gramme.storage.records;
 
+import io.gramme.core.causality.HybridTime;
 import io.gramme.core.codec.ByteReader;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.storage.engine.EntryChange;
@@ -11,20 +12,28 @@ import io.gramme.storage.entries.EntryKind;
  * What a partition stores about its votes.
  *
  * @param ceiling a number that no promise of the replica exceeds
+ * @param horizon a time that no tombstone exceeds which the replica has confirmed for reaping.
+ *     Format 5 has none
  * @param permit id of the {@link ContinuityPermit} under which the replica has enrolled; {@link
  *     ContinuityPermit#NONE} if it only stores a ceiling
  */
-public record VoterEntry(long ceiling, long permit) {
+public record VoterEntry(long ceiling, HybridTime horizon, long permit) {
 
   /** The entry of a partition that stores none. */
-  public static final VoterEntry NONE = new VoterEntry(0, ContinuityPermit.NONE);
+  public static final VoterEntry NONE = new VoterEntry(0, HybridTime.ZERO, ContinuityPermit.NONE);
 
   static byte[] keyOf(int partition) {
     return EntryKind.VOTER.firstOf(partition);
   }
 
   EntryChange toChange(int partition) {
-    return new ChecksummedValue(2 * Long.BYTES, out -> out.writeLong(ceiling).writeLong(permit))
+    boolean hasHorizon = !horizon.equals(HybridTime.ZERO);
+    return new ChecksummedValue(
+            3 * Long.BYTES,
+            out -> {
+              out.writeLong(ceiling).writeLong(permit);
+              if (hasHorizon) out.writeLong(horizon.packed());
+            })
         .under(keyOf(partition));
   }
 
@@ -36,9 +45,11 @@ public record VoterEntry(long ceiling, long permit) {
   static VoterEntry of(byte[] key, byte[] value) {
     try {
       ByteReader in = ChecksummedValue.read(key, value);
-      VoterEntry entry = new VoterEntry(in.readLong(), in.readLong());
+      long ceiling = in.readLong();
+      long permit = in.readLong();
+      var horizon = new HybridTime(in.isAtEnd() ? 0 : in.readLong());
       in.expectEnd();
-      return entry;
+      return new VoterEntry(ceiling, horizon, permit);
     } catch (StoreDamagedException | MalformedBytesException e) {
       throw new StoreDamagedException("a voter entry: " + e.getMessage(), e);
     }

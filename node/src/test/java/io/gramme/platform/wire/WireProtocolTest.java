@@ -93,6 +93,7 @@ import io.gramme.replica.vnode.protocol.VnodeProtocol.Stored;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.VersionCreated;
 import io.gramme.replica.vnode.protocol.VnodeSerializer;
 import io.gramme.replica.vnode.protocol.VoteProtocol;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import io.gramme.request.consensus.ConsensusProtocol;
 import io.gramme.request.consensus.Decision;
 import io.gramme.request.coordination.Refusal;
@@ -264,20 +265,21 @@ class WireProtocolTest {
                         true)),
                 new ChangeProtocol.ChangesRefused(1, ANN, ChangeProtocol.Reason.NOT_LOGGED),
                 new ChangeProtocol.ChangesRefused(1, ANN, ChangeProtocol.Reason.STORE_FAILED),
-                new VoteProtocol.Prepare(1, 63, 5, CART, 300, 1 << 14, 2, REPLIES),
+                new VoteProtocol.Prepare(
+                    1, 63, 5, CART, 300, 1 << 14, VoteProtocol.Prepare.CONSISTENT, 2, REPLIES),
                 new VoteProtocol.Accept(
                     1,
                     63,
                     5,
                     CART,
                     Ballots.proposal(300, 7, new HybridTime(7), RICH),
-                    3,
+                    new ReplicationPolicy(3, Reconciliation.HIGHEST_BALLOT),
                     2,
                     REPLIES),
                 new VoteProtocol.GetPromise(1, 63, 5, 2, REPLIES),
                 new VoteProtocol.Promised(1, ANN, TWO, true, 1 << 20),
-                new VoteProtocol.Outbid(1, ANN, 1L << 40),
-                new VoteProtocol.HighestPromise(1, ANN, 1L << 40),
+                new VoteProtocol.Outbid(1, ANN, Floor.of(1L << 40)),
+                new VoteProtocol.HighestPromise(1, ANN, Floor.of(1L << 40)),
                 new MatchingFound(1, ANN, ENTRIES),
                 new RecordPage(1, ANN, COPIES, Blob.utf8("last"), false, 1 << 20, 1L << 40),
                 new RecordPage(1, ANN, List.of(), Blob.EMPTY, true, 0, -1),

@@ -10,6 +10,7 @@ import io.gramme.repair.enrolment.EnrolmentEffect.AskForPromise;
 import io.gramme.repair.enrolment.EnrolmentEffect.Await;
 import io.gramme.repair.enrolment.EnrolmentEffect.Compare;
 import io.gramme.repair.enrolment.EnrolmentEffect.WriteVoterEntry;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -31,8 +32,8 @@ class EnrolmentRoundTest {
 
   @Test
   void repeatsQuestionOnlyWhereResponseIsMissing() {
-    step = step.next().onTimer().next().onPromise(ANN, 7);
-    step = step.next().onPromise(ANN, 7).next().onPromise(new NodeId("cat"), 9);
+    step = step.next().onTimer().next().onPromise(ANN, Floor.of(7));
+    step = step.next().onPromise(ANN, Floor.of(7)).next().onPromise(new NodeId("cat"), Floor.of(9));
     assertThat(step.effects()).isEmpty();
     assertThat(step.next().onTimer().effects())
         .containsExactly(new AskForPromise(BOB), new Await(RETRY));
@@ -40,11 +41,12 @@ class EnrolmentRoundTest {
 
   @Test
   void writesHighestPromiseAfterComparison() {
-    step = step.next().onTimer().next().onPromise(ANN, 7).next().onPromise(BOB, 3);
+    step =
+        step.next().onTimer().next().onPromise(ANN, Floor.of(7)).next().onPromise(BOB, Floor.of(3));
     assertThat(step.effects()).containsExactly(new Compare(), new Await(COMPARISON_RETRY));
     assertThat(step.next().onTimer()).isEqualTo(step);
     step = step.next().onCompared();
-    assertThat(step.effects()).containsExactly(new WriteVoterEntry(7), new Await(RETRY));
+    assertThat(step.effects()).containsExactly(new WriteVoterEntry(Floor.of(7)), new Await(RETRY));
     assertThat(step.next().onTimer()).isEqualTo(step);
     assertThat(step.next().onWritten().next()).isEqualTo(new EnrolmentRound.Enrolled());
   }
@@ -53,8 +55,9 @@ class EnrolmentRoundTest {
   void ignoresResponsesBeforeTheirRequests() {
     EnrolmentRound waiting = step.next();
     EnrolmentRound asking = waiting.onTimer().next();
-    EnrolmentRound comparing = asking.onPromise(ANN, 1).next().onPromise(BOB, 1).next();
-    assertThat(waiting.onPromise(ANN, 1)).isEqualTo(Step.to(waiting));
+    EnrolmentRound comparing =
+        asking.onPromise(ANN, Floor.of(1)).next().onPromise(BOB, Floor.of(1)).next();
+    assertThat(waiting.onPromise(ANN, Floor.of(1))).isEqualTo(Step.to(waiting));
     for (EnrolmentRound round : List.of(waiting, asking))
       assertThat(round.onCompared()).isEqualTo(Step.to(round));
     for (EnrolmentRound round : List.of(waiting, asking, comparing))
@@ -64,6 +67,6 @@ class EnrolmentRoundTest {
   @Test
   void onlyReplicaAsksNoOther() {
     step = EnrolmentRound.begin(List.of()).next().onTimer();
-    assertThat(step.next().onCompared().effects()).contains(new WriteVoterEntry(0));
+    assertThat(step.next().onCompared().effects()).contains(new WriteVoterEntry(Floor.of(0)));
   }
 }

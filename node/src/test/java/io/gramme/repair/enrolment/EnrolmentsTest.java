@@ -15,6 +15,7 @@ import io.gramme.repair.antientropy.AntiEntropy;
 import io.gramme.replica.vnode.Voters.Standing;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.replica.vnode.protocol.VoteProtocol;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import io.gramme.replica.vnode.protocol.VoteProtocol.GetPromise;
 import io.gramme.replica.vnode.protocol.VoteProtocol.HighestPromise;
 import java.util.ArrayList;
@@ -315,14 +316,16 @@ class EnrolmentsTest {
 
   private void receive(NodeId replica, VnodeProtocol.Command command) {
     if (command instanceof VoteProtocol.Enrol enrol) {
-      floors.put(enrol.partition(), enrol.floor());
+      floors.put(enrol.partition(), enrol.floor().ballot());
       enrol.replyTo().tell(new VnodeProtocol.Stored(enrol.request(), replica));
     } else if (replica.equals(ANN)) {
       host.enqueue(() -> unread.remove(command.partition()));
     } else {
       asked.add(replica);
       questions.add((GetPromise) command);
-      command.replyTo().tell(new HighestPromise(command.request(), replica, PROMISES.get(replica)));
+      command
+          .replyTo()
+          .tell(new HighestPromise(command.request(), replica, Floor.of(PROMISES.get(replica))));
     }
   }
 

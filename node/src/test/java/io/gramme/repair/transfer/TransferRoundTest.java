@@ -22,6 +22,7 @@ import io.gramme.repair.transfer.TransferEffect.StopFetching;
 import io.gramme.repair.transfer.TransferRound.Plan;
 import io.gramme.repair.transfer.TransferRound.RingView;
 import io.gramme.replica.vnode.protocol.TransferProtocol.Fenced;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import io.gramme.replica.vnode.protocol.VoteProtocol.HighestPromise;
 import java.time.Duration;
 import java.util.List;
@@ -255,7 +256,7 @@ class TransferRoundTest {
   @Test
   void enrolsWhenOldReplicaHasPromisesOfTypeThatThisNodeDoesNotKnow() {
     fencing();
-    step = step.next().onFenceReply(new HighestPromise(0, ANN, 17));
+    step = step.next().onFenceReply(new HighestPromise(0, ANN, Floor.of(17)));
     assertThat(step.effects()).isEmpty();
     step = step.next().onFenceReply(new Fenced(0, BOB));
     assertThat(step.effects()).containsExactly(new Enrol(), new Await(TIMEOUT));

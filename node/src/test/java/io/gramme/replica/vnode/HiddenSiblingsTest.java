@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.core.causality.Dot;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.causality.Proposals;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.causality.VersionVector;
 import io.gramme.core.causality.WriteIdentity;
-import io.gramme.core.causality.YieldingDelete;
 import io.gramme.core.model.Value;
 import io.gramme.replica.vnode.RecordRules.Change;
 import io.gramme.replica.vnode.RecordRules.VersionSource;
@@ -60,7 +60,8 @@ class HiddenSiblingsTest {
     Siblings stored = newest.merge(value(writerId, counter, 10));
     Siblings read = Reconciliation.LAST_WRITE_WINS.forReader(stored);
     assertThat(read.values().map(Version::payload)).containsExactly(Value.text("at 20"));
-    Siblings tombstone = new YieldingDelete(read, 30_000).tombstone(9);
+    Siblings tombstone =
+        Siblings.of(Proposals.tombstoneAfter(read, HybridTime.ofMillis(30_000), 9));
     assertThat(stored.merge(tombstone)).isEqualTo(tombstone);
   }
 

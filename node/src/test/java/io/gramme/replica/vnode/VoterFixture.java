@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.Reconciliation;
+import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Version;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
@@ -16,6 +18,7 @@ import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Stored;
 import io.gramme.replica.vnode.protocol.VoteProtocol.Accept;
 import io.gramme.replica.vnode.protocol.VoteProtocol.Enrol;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import io.gramme.replica.vnode.protocol.VoteProtocol.GetPromise;
 import io.gramme.replica.vnode.protocol.VoteProtocol.HighestPromise;
 import io.gramme.replica.vnode.protocol.VoteProtocol.Prepare;
@@ -29,6 +32,7 @@ import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -91,7 +95,13 @@ abstract class VoterFixture {
   void forgetPromises() {
     fences = new Fences();
     fences.adopt(PARTITION, STAMP);
-    voters = new Voters(ANN, directory.permit(), Voters.Limits.DEFAULT, mayVote::get);
+    voters =
+        new Voters(
+            ANN,
+            directory.permit(),
+            Voters.Limits.DEFAULT,
+            mayVote::get,
+            () -> Optional.of(HybridTime.ZERO));
     var usual =
         MemoryVnodes.dependencies(directory, () -> NOW, VerifiedReplicas.allVerified(), fences);
     vnode =
@@ -119,15 +129,24 @@ abstract class VoterFixture {
   }
 
   Enrol enrol(long floor, long losses) {
-    return new Enrol(1, PARTITION, STAMP, floor, losses, NOW, replyTo);
+    return new Enrol(1, PARTITION, STAMP, Floor.of(floor), losses, NOW, replyTo);
   }
 
   Prepare prepare(Key key, long ballot) {
-    return new Prepare(1, PARTITION, STAMP, key, ballot, Prepare.WHOLE, NOW, replyTo);
+    return new Prepare(
+        1, PARTITION, STAMP, key, ballot, Prepare.WHOLE, Prepare.CONSISTENT, NOW, replyTo);
   }
 
   Accept accept(Version proposal) {
-    return new Accept(1, PARTITION, STAMP, NAME, proposal, 3, NOW, replyTo);
+    return new Accept(
+        1,
+        PARTITION,
+        STAMP,
+        NAME,
+        proposal,
+        new ReplicationPolicy(3, Reconciliation.HIGHEST_BALLOT),
+        NOW,
+        replyTo);
   }
 
   Promised read() {
@@ -135,7 +154,9 @@ abstract class VoterFixture {
   }
 
   long highestPromise() {
-    return ((HighestPromise) answerTo(new GetPromise(1, PARTITION, STAMP, NOW, replyTo))).number();
+    return ((HighestPromise) answerTo(new GetPromise(1, PARTITION, STAMP, NOW, replyTo)))
+        .floor()
+        .ballot();
   }
 
   void assertDoesNotVote() {

@@ -32,6 +32,7 @@ import io.gramme.replica.vnode.protocol.VnodeProtocol.CreateVersion;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Merge;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.MergeCause;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import io.gramme.replica.vnode.protocol.VoteProtocol.GetPromise;
 import io.gramme.replica.vnode.protocol.VoteProtocol.HighestPromise;
 import io.gramme.replica.vnode.protocol.VoteProtocol.Outbid;
@@ -107,9 +108,9 @@ class VoterTest extends VoterFixture {
     assertThat(answerTo(fence)).isEqualTo(new Fenced(1, ANN));
     enrol();
     assertThat(answerTo(prepare(NAME, 5))).isEqualTo(ABSENT);
-    assertThat(answerTo(fence)).isEqualTo(new HighestPromise(1, ANN, 5));
+    assertThat(answerTo(fence)).isEqualTo(new HighestPromise(1, ANN, Floor.of(5)));
     forgetPromises();
-    assertThat(answerTo(fence)).isEqualTo(new HighestPromise(1, ANN, STEP));
+    assertThat(answerTo(fence)).isEqualTo(new HighestPromise(1, ANN, Floor.of(STEP)));
   }
 
   @Test
@@ -263,7 +264,9 @@ class VoterTest extends VoterFixture {
     Expiry expiry = new Expiry.At(2 * NOW);
     answerTo(accept(proposal(5, Value.text("x".repeat(100)).expiring(expiry))));
     Version empty = proposal(5, new Value("", List.of(), Blob.EMPTY, expiry));
-    assertThat(answerTo(new Prepare(1, PARTITION, STAMP, NAME, 0, 99, NOW, replyTo)))
+    assertThat(
+            answerTo(
+                new Prepare(1, PARTITION, STAMP, NAME, 0, 99, Prepare.CONSISTENT, NOW, replyTo)))
         .isEqualTo(new Promised(1, ANN, Siblings.of(empty), true, 110));
   }
 
@@ -326,6 +329,6 @@ class VoterTest extends VoterFixture {
   }
 
   private static Outbid outbid(long number) {
-    return new Outbid(1, ANN, number);
+    return new Outbid(1, ANN, Floor.of(number));
   }
 }

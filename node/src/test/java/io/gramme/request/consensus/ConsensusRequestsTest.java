@@ -19,6 +19,7 @@ import io.gramme.replica.vnode.RecordRules;
 import io.gramme.replica.vnode.TestNodes;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.replica.vnode.protocol.VoteProtocol.Accept;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import io.gramme.replica.vnode.protocol.VoteProtocol.Outbid;
 import io.gramme.replica.vnode.protocol.VoteProtocol.Prepare;
 import io.gramme.replica.vnode.protocol.VoteProtocol.Promised;
@@ -101,7 +102,7 @@ class ConsensusRequestsTest {
   void retriesAboveBallotThatHasOutbidIt() {
     submit(PUT);
     Prepare first = prepared();
-    first.replyTo().tell(new Outbid(first.request(), ANN, first.ballot() + 500));
+    first.replyTo().tell(new Outbid(first.request(), ANN, Floor.of(first.ballot() + 500)));
     Prepare second = prepared();
     assertThat(second.ballot()).isEqualTo(first.ballot() + 501);
     assertThat(second.request()).isNotEqualTo(first.request());

@@ -75,7 +75,8 @@ final class RoundFixture {
     var time = HybridTime.ofMillis(WALL_MILLIS);
     return apply(
         round.onAttempt(
-            new Attempt(replicas, reach, ballot, WRITER, operation, time, batch), now()));
+            new Attempt(replicas, reach, ballot, WRITER, operation, time, batch, CheckTerms.NONE),
+            now()));
   }
 
   /** Passes the same response of each node to the last phase. */

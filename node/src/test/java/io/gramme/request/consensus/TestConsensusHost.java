@@ -4,6 +4,7 @@ import io.gramme.cluster.liveness.Lateness;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.NodeTime;
 import io.gramme.core.model.NodeId;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import io.gramme.request.coordination.ReplicaSet;
 import io.gramme.request.coordination.running.Coordinators;
 import java.util.List;
@@ -44,8 +45,8 @@ public record TestConsensusHost(
   }
 
   @Override
-  public long highestPromise(int partition) {
-    return 0;
+  public Floor highestPromise(int partition) {
+    return Floor.NONE;
   }
 
   @Override

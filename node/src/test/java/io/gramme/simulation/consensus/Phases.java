@@ -146,7 +146,7 @@ final class Phases implements Observer {
   private static String text(Reply reply) {
     if (reply instanceof Promised it)
       return Messages.proposal(it.siblings()) + (it.isVoted() ? ", voted" : ", not voted");
-    if (reply instanceof Outbid it) return "outbid by " + it.number();
+    if (reply instanceof Outbid it) return "outbid by " + it.floor().ballot();
     return reply instanceof Refused it ? it.why().name() : "stored";
   }
 

@@ -9,19 +9,21 @@ import io.gramme.core.model.DataType;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Tombstone;
+import io.gramme.core.model.Value;
+import io.gramme.core.patch.ChangeTime;
+import io.gramme.request.consensus.ConditionalWrite;
+import io.gramme.request.consensus.StoredVersions;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.Refusal;
-import io.gramme.request.coordination.RenewalPlan;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.service.data.DerivedWrites;
-import io.gramme.service.data.StoredRenewals;
+import io.gramme.service.data.Renewals;
 import io.gramme.simulation.KeyValue;
 import io.gramme.simulation.NodeProcess;
 import io.gramme.simulation.PlantedFault;
 import io.gramme.simulation.World;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -32,12 +34,12 @@ final class Attempt implements DerivedWrites {
 
   private final KeyValue store;
   private final World world;
-  private final StoredRenewals renewals;
+  private final StoredVersions renewals;
 
   /** What the read of this attempt has returned. */
   Siblings read = Siblings.NONE;
 
-  Attempt(NodeProcess process, StoredRenewals renewals) {
+  Attempt(NodeProcess process, StoredVersions renewals) {
     this.renewals = renewals;
     this.store = new KeyValue(process);
     this.world = process.world;
@@ -59,15 +61,15 @@ final class Attempt implements DerivedWrites {
   }
 
   @Override
-  public boolean allowsRenewedVersions(Key key) {
-    return propertiesOf(key).allowsRenewedVersions();
+  public boolean isLastWriteWins(Key key) {
+    return propertiesOf(key).isLastWriteWins();
   }
 
   @Override
   public CompletionStage<WriteOutcome> update(
       Key key, Context seen, Operation operation, WriteOptions options) {
     DataType type = propertiesOf(key).dataType().orElseThrow();
-    return put(key, seen, OperationFormat.encode(type, operation), options);
+    return write(key, seen, OperationFormat.encode(type, operation), options);
   }
 
   @Override
@@ -76,7 +78,7 @@ final class Attempt implements DerivedWrites {
       return CompletableFuture.completedStage(new WriteOutcome.Written(read, seen));
     return propertiesOf(key).dataType().isPresent()
         ? update(key, seen, new Operation.Delete(), options)
-        : put(key, seen, new Tombstone(), options);
+        : write(key, seen, new Tombstone(), options);
   }
 
   @Override
@@ -93,28 +95,32 @@ final class Attempt implements DerivedWrites {
         : ask(request);
   }
 
-  CompletionStage<WriteOutcome> put(Key key, Context seen, Payload payload, WriteOptions options) {
+  @Override
+  public CompletionStage<WriteOutcome> put(
+      Key key, Context seen, Value value, WriteOptions options) {
+    return write(key, seen, value, options);
+  }
+
+  CompletionStage<WriteOutcome> write(
+      Key key, Context seen, Payload payload, WriteOptions options) {
     return ask(callback -> store.put(key, seen, payload, options, callback));
   }
 
-  /** Returns the expiry that the client is told; empty after a failure or a warning. */
-  CompletionStage<Optional<Long>> renew(Key key, ReadOptions reading, WriteOptions options) {
-    long untilMillis = nowMillis() + options.timeout().toMillis();
-    return getState(key, reading)
-        .thenCompose(
-            any ->
-                store
-                    .planRenewal(key, read, options, untilMillis)
-                    .map(plan -> renew(plan, options.timeout()))
-                    .orElse(CompletableFuture.completedStage(Optional.empty())));
+  @Override
+  public CompletionStage<WriteOutcome> writeIf(
+      Key key, ConditionalWrite write, ReadOptions reading, WriteOptions options) {
+    return ask(callback -> store.writeIf(key, write, reading, options, callback));
   }
 
-  private CompletionStage<Optional<Long>> renew(RenewalPlan plan, Duration timeout) {
-    long expiryMillis = expiryOf(Siblings.of(plan.renewed()));
-    return renewals
-        .store(
-            plan, merge -> sendUnlessRead(merge.versions(), it -> store.renew(plan, timeout, it)))
-        .thenApply(failure -> failure.isEmpty() ? Optional.of(expiryMillis) : Optional.empty());
+  /** Returns the expiry that the client is told; empty after a failure. */
+  CompletionStage<Optional<Long>> renew(Key key, ReadOptions reading, WriteOptions options) {
+    return new Renewals(this, renewals, () -> ChangeTime.at(nowMillis()))
+        .renew(key, reading, options)
+        .thenApply(
+            outcome ->
+                outcome instanceof ReadOutcome.Found found && !found.siblings().isDeleted()
+                    ? Optional.of(expiryOf(found.siblings()))
+                    : Optional.empty());
   }
 
   static long expiryOf(Siblings siblings) {

@@ -20,10 +20,10 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Value;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
+import io.gramme.request.consensus.StoredVersions;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
-import io.gramme.service.data.StoredRenewals;
 import io.gramme.simulation.Clients;
 import io.gramme.simulation.Machine;
 import io.gramme.simulation.NodeProcess;
@@ -84,7 +84,7 @@ public final class RepeatingClients implements Clients {
   private final RandomSource random;
   private final Map<Key, SyncedCopies> copies = new HashMap<>();
   private final Map<Key, Long> lossyUntilMillis = new HashMap<>();
-  private final Map<NodeProcess, StoredRenewals> renewals = new HashMap<>();
+  private final Map<NodeProcess, StoredVersions> renewals = new HashMap<>();
   private long endMillis;
 
   public RepeatingClients(World world) {
@@ -131,7 +131,7 @@ public final class RepeatingClients implements Clients {
     Kind other = isSet ? Kind.REMOVE : Kind.RENEWAL;
     Kind kind = key.bucket().equals(CARTS) || random.chance(400) ? Kind.DELETE : other;
     then(
-        attempt.put(key, Context.NONE, payload, isSet ? options : options.lasting(FIRST)),
+        attempt.write(key, Context.NONE, payload, isSet ? options : options.lasting(FIRST)),
         outcome -> {
           if (outcome instanceof WriteOutcome.Written it)
             world.timeline.after(
@@ -233,8 +233,7 @@ public final class RepeatingClients implements Clients {
                     it ->
                         request.accept(
                             new Attempt(
-                                it,
-                                renewals.computeIfAbsent(it, any -> new StoredRenewals(KEYS))))));
+                                it, renewals.computeIfAbsent(it, any -> new StoredVersions())))));
   }
 
   /** A stage would swallow a violation. */

@@ -4,21 +4,25 @@ import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.RenewedVersion;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Durability;
+import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
+import io.gramme.core.patch.ChangeTime;
+import io.gramme.core.patch.Patch;
 import io.gramme.core.ring.Ring;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
-import io.gramme.request.coordination.RenewalPlan;
+import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.simulation.Clients;
@@ -35,6 +39,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -159,38 +164,42 @@ public final class SessionClients implements Clients {
     read(
         store,
         session,
-        found ->
-            store
-                .planRenewal(session.key, found.siblings(), options, untilMillis)
-                .map(
-                    plan ->
-                        world.has(PlantedFault.RENEWAL_TAKES_NEW_TIME)
-                            ? withNewTime(store, plan)
-                            : plan)
-                .ifPresent(
-                    plan -> {
-                      session.seen(found.siblings());
-                      store.process().after(random.below(40), () -> send(store, session, plan));
-                    }));
-  }
-
-  private void send(KeyValue store, SessionHistory session, RenewalPlan plan) {
-    store.renew(
-        plan,
-        TIMEOUT,
-        failure -> {
-          world.note(
-              session.key, () -> "the renewal " + plan.renewed().dot() + " ends with " + failure);
-          world.count(failure.isEmpty() ? SessionEvent.RENEWALS : SessionEvent.FAILED_RENEWALS, 1);
-          if (failure.isEmpty()) session.acknowledged(Siblings.of(plan.renewed()));
+        found -> {
+          Version read = found.siblings().versions().get(0);
+          if (!(read.payload() instanceof Value value) || read.expiresMillis().isEmpty()) return;
+          var time =
+              new ChangeTime(store.process().machine.wallMillis(), store.process().node.clock());
+          Value longer = new Patch.Renewal(options.lifetime()).ifDue(value, time);
+          Version derived =
+              RenewedVersion.of(read, ((Expiry.At) longer.expiry()).millis()).orElse(read);
+          Siblings renewed =
+              Siblings.of(
+                  world.has(PlantedFault.RENEWAL_TAKES_NEW_TIME)
+                      ? withNewTime(store, derived)
+                      : derived);
+          session.seen(found.siblings());
+          store
+              .process()
+              .after(
+                  random.below(40),
+                  () ->
+                      store.confirm(
+                          session.key,
+                          renewed,
+                          options,
+                          untilMillis,
+                          failure -> onRenewed(session, renewed, failure)));
         });
   }
 
-  private static RenewalPlan withNewTime(KeyValue store, RenewalPlan plan) {
-    Version it = plan.renewed();
-    HybridTime now = store.process().node.clock().now();
-    return new RenewalPlan(
-        plan.write(), new Version(it.dot(), now, it.past(), it.payload()), plan.untilMillis());
+  private void onRenewed(SessionHistory session, Siblings renewed, Optional<Refusal> failure) {
+    world.note(session.key, () -> "the renewal " + renewed.seen() + " ends with " + failure);
+    world.count(failure.isEmpty() ? SessionEvent.RENEWALS : SessionEvent.FAILED_RENEWALS, 1);
+    if (failure.isEmpty()) session.acknowledged(renewed);
+  }
+
+  private static Version withNewTime(KeyValue store, Version it) {
+    return new Version(it.dot(), store.process().node.clock().now(), it.past(), it.payload());
   }
 
   private void logOut(KeyValue store, SessionHistory session) {

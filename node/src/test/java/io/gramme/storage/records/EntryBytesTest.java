@@ -5,6 +5,7 @@ import static io.gramme.storage.Cart.expiring;
 import static io.gramme.storage.Cart.holding;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
@@ -156,7 +157,7 @@ class EntryBytesTest {
   @Test
   void writesVoterEntry() {
     Answer answer = new Answer();
-    directory.store(3).putVoterEntry(new VoterEntry(1 << 20, 9), answer);
+    directory.store(3).putVoterEntry(new VoterEntry(1 << 20, HybridTime.ZERO, 9), answer);
     assertThat(answer.await()).isEqualTo(Answer.STORED);
     assertThat(entries()).containsExactly("0000000376 b0dc48c300000000001000000000000000000009");
   }

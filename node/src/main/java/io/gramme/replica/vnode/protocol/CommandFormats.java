@@ -304,6 +304,7 @@ final class CommandFormats {
         (it, out) -> {
           out.writeLong(it.stamp()).writeKey(it.key());
           out.writeVarLong(it.ballot()).writeVarLong(it.omitAboveBytes());
+          if (it.isOfCondition()) out.writeLong(it.horizon());
         },
         (request, partition, deadline, replyTo, in) ->
             new Prepare(
@@ -313,6 +314,7 @@ final class CommandFormats {
                 in.readKey(),
                 in.readVarLong(),
                 in.readVarLong(),
+                in.isAtEnd() ? Prepare.CONSISTENT : in.readLong(),
                 deadline,
                 replyTo));
   }
@@ -323,7 +325,8 @@ final class CommandFormats {
         Accept.class,
         (it, out) -> {
           it.proposal().writeTo(out.writeLong(it.stamp()).writeKey(it.key()));
-          out.writeVarLong(it.replicas());
+          out.writeVarLong(it.policy().replicas());
+          if (!it.policy().isConsistent()) out.writeEnum(it.policy().reconciliation());
         },
         (request, partition, deadline, replyTo, in) ->
             new Accept(
@@ -332,7 +335,11 @@ final class CommandFormats {
                 in.readLong(),
                 in.readKey(),
                 Version.readFrom(in),
-                in.readVarInt(),
+                new ReplicationPolicy(
+                    in.readVarInt(),
+                    in.isAtEnd()
+                        ? Reconciliation.HIGHEST_BALLOT
+                        : in.readEnum(Reconciliation.values())),
                 deadline,
                 replyTo));
   }

@@ -32,6 +32,7 @@ import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Refused;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Stored;
+import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import io.gramme.replica.vnode.protocol.VoteProtocol.HighestPromise;
 import io.gramme.replica.vnode.protocol.VoteProtocol.Outbid;
 import io.gramme.replica.vnode.protocol.VoteProtocol.Promised;
@@ -92,8 +93,8 @@ final class ReplyFormats {
         format(
             "u",
             Outbid.class,
-            (it, out) -> out.writeVarLong(it.number()),
-            (request, from, in) -> new Outbid(request, from, in.readVarLong())),
+            (it, out) -> it.floor().writeTo(out),
+            (request, from, in) -> new Outbid(request, from, Floor.readFrom(in))),
         format(
             "r",
             Refused.class,
@@ -160,8 +161,8 @@ final class ReplyFormats {
         format(
             "v",
             HighestPromise.class,
-            (it, out) -> out.writeVarLong(it.number()),
-            (request, from, in) -> new HighestPromise(request, from, in.readVarLong())),
+            (it, out) -> it.floor().writeTo(out),
+            (request, from, in) -> new HighestPromise(request, from, Floor.readFrom(in))),
         format(
             "i",
             RecordPage.class,

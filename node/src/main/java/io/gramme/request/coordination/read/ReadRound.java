@@ -1,6 +1,5 @@
 package io.gramme.request.coordination.read;
 
-import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.machine.Step;
@@ -213,12 +212,9 @@ public sealed interface ReadRound
             ? Step.to(this)
             : notFound();
       Reconciliation rule = progress.plan().policy().reconciliation();
-      Siblings merged = rule.resolve(stored);
-      Siblings withHidden = rule.forReader(stored);
-      Context context = new Context(withHidden.context(), fastest().value());
       return finish(
-          merged,
-          new ReadOutcome.Found(merged.distinct(), context, progress.holders(), withHidden));
+          rule.resolve(stored),
+          ReadOutcome.Found.of(stored, rule, fastest().value(), progress.holders()));
     }
 
     private Step<ReadRound, ReadEffect> notFound() {

@@ -11,11 +11,9 @@ import io.gramme.request.coordination.Trace;
 import io.gramme.request.coordination.WritePlan;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * Sends the versions of a {@link MergePlan} to the primaries, and counts their responses. It uses
@@ -28,55 +26,31 @@ public final class MergeCoordinator implements Coordinator {
   private final RequestScope scope;
   private final MergePlan plan;
   private final WritePlan write;
-  private final Duration patience;
   private final Consumer<Optional<Refusal>> callback;
   private Tally tally;
   private boolean isFinished;
 
   /**
-   * The request of a renewal. Its client has the value already, so it waits for a silent primary
-   * only for a short time.
+   * The request that stores the versions.
    *
-   * @param callback receives once why too few primaries have stored the version; empty on success
-   */
-  public static Coordinators.Run renewal(
-      MergePlan plan, Duration timeout, Trace trace, Consumer<Optional<Refusal>> callback) {
-    return request(plan, timeout, trace, RequestScope::replicaTimeout, callback);
-  }
-
-  /**
-   * The same for a request that fails without its quorum, and therefore waits until its timeout.
+   * @param callback receives once why too few primaries have stored them; empty on success
    */
   public static Coordinators.Run confirmation(
       MergePlan plan, Duration timeout, Trace trace, Consumer<Optional<Refusal>> callback) {
-    return request(plan, timeout, trace, RequestScope::timeout, callback);
-  }
-
-  private static Coordinators.Run request(
-      MergePlan plan,
-      Duration timeout,
-      Trace trace,
-      Function<RequestScope, Duration> patience,
-      Consumer<Optional<Refusal>> callback) {
     return new Coordinators.Run(
         timeout,
         plan.versions().memoryBytes(),
         trace,
-        (host, scope) -> new MergeCoordinator(host, scope, plan, patience.apply(scope), callback),
+        (host, scope) -> new MergeCoordinator(host, scope, plan, callback),
         why -> callback.accept(Optional.of(why)));
   }
 
   private MergeCoordinator(
-      RequestHost host,
-      RequestScope scope,
-      MergePlan plan,
-      Duration patience,
-      Consumer<Optional<Refusal>> callback) {
+      RequestHost host, RequestScope scope, MergePlan plan, Consumer<Optional<Refusal>> callback) {
     this.host = host;
     this.scope = scope;
     this.plan = plan;
     this.write = plan.write();
-    this.patience = patience;
     this.callback = callback;
     // An ordinary write waits for its coordinating replica, whatever its counts.
     List<Tally.Need> needs = new ArrayList<>(write.needs());
@@ -86,8 +60,7 @@ public final class MergeCoordinator implements Coordinator {
 
   @Override
   public void begin() {
-    Duration time = Collections.min(List.of(patience, scope.timeout()));
-    host.startTimer(TIMER, new RequestEvent.TimeoutPassed(), time);
+    host.startTimer(TIMER, new RequestEvent.TimeoutPassed(), scope.timeout());
     long number = scope.numberOf(0);
     var merge =
         new VnodeProtocol.Merge(

@@ -2,10 +2,12 @@ package io.gramme.request.coordination.running;
 
 import io.gramme.cluster.liveness.Lateness.Work;
 import io.gramme.core.model.NodeId;
+import io.gramme.replica.hints.HintProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.request.coordination.Reach;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.Trace;
+import io.gramme.request.coordination.write.WriteIdentities;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -24,13 +26,16 @@ public final class RequestScope {
 
   private final AdmittedRequest request;
   private final Supplier<ReplicaRouter> router;
+  private final WriteIdentities identities;
   private final RequestWaits waits;
   private boolean mayListen;
 
   /**
    * @param router the current router: a request may wait or retry while the peers change
    */
-  RequestScope(AdmittedRequest request, Supplier<ReplicaRouter> router) {
+  RequestScope(
+      AdmittedRequest request, Supplier<ReplicaRouter> router, WriteIdentities identities) {
+    this.identities = identities;
     this.request = request;
     this.router = router;
     waits = new RequestWaits(request.router().self(), request.startNanos());
@@ -96,6 +101,24 @@ public final class RequestScope {
 
   public void send(NodeId node, VnodeProtocol.Command command) {
     router.get().transport().sendToVnode(node, command);
+  }
+
+  /** Has a partition compared with a primary that may have missed a write. */
+  public void requireRepair(NodeId primary, int partition) {
+    router
+        .get()
+        .transport()
+        .sendToHints(router.get().self(), new HintProtocol.RequireRepair(primary, partition));
+  }
+
+  /** Judges the times of clients. */
+  public WriteIdentities identities() {
+    return identities;
+  }
+
+  /** The maximum number of writer ids in the past of a new version. */
+  public int vectorLimit() {
+    return request.router().settings().rules().vectorLimit();
   }
 
   /** A way to send many commands at once. */

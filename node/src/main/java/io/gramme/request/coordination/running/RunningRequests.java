@@ -202,7 +202,9 @@ public final class RunningRequests<A> {
     begin(
         request,
         readTimeout.none(),
-        host -> run.coordinator().apply(host, new RequestScope(request, () -> router)));
+        host ->
+            run.coordinator()
+                .apply(host, new RequestScope(request, () -> router, clocks.identities())));
   }
 
   /**

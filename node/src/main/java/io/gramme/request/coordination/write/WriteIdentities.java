@@ -41,9 +41,19 @@ public record WriteIdentities(
    *     write keeps its time
    */
   public Optional<Refusal> refusal(WritePlan plan, Duration queued) {
-    WriteIdentity identity = plan.identity();
+    return refusal(plan.identity(), plan.seen().latestTime(), queued);
+  }
+
+  /** The same for a conditional write, which has no context, and which no replica checks. */
+  public Optional<Refusal> refusalOfConditional(WriteIdentity identity, Duration queued) {
+    boolean isFarAhead =
+        identity.time().millis() > wallMillis.getAsLong() + HybridClock.MAX_ERROR_MILLIS;
+    return refusal(identity, HybridTime.ZERO, queued)
+        .or(() -> isFarAhead ? Optional.of(new Refusal.ContextOutdated()) : Optional.empty());
+  }
+
+  private Optional<Refusal> refusal(WriteIdentity identity, HybridTime read, Duration queued) {
     if (identity.isNone()) return Optional.empty();
-    HybridTime read = plan.seen().latestTime();
     long ageMillis = wallMillis.getAsLong() - identity.time().millis();
     boolean isWrong =
         ageMillis > RequestEntries.SINGLE_MILLIS

@@ -1,8 +1,7 @@
-package io.gramme.api.text;
+package io.gramme.core.causality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.core.causality.Dot;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import net.jqwik.api.ForAll;

@@ -1,7 +1,5 @@
-package io.gramme.api.text;
+package io.gramme.core.causality;
 
-import io.gramme.core.causality.Dot;
-import io.gramme.core.causality.VersionVector;
 import io.gramme.core.codec.ByteWriter;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -35,6 +33,11 @@ public record Tag(String text) {
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("this Java runtime has no MD5", e);
     }
+  }
+
+  /** The tag of a key with at least one version. */
+  public static Tag of(Siblings shown, Context context) {
+    return shown.size() == 1 ? of(shown.versions().get(0).dot()) : of(context.seen());
   }
 
   /** A random identifier of 160 bits, which is unique and cannot be guessed. */
