@@ -381,10 +381,6 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
 
   private Behavior<Command> onBucketsPublished(BucketsPublished message) {
     antiEntropy.tell(new AntiEntropy.BucketsChanged(message.catalog()));
-    if (message.catalog().hasConsistentTypes()) {
-      enroller.tell(Enrolments::onConsistentType);
-      transfers.tell(new Transfers.ConsistentTypeFound());
-    }
     return this;
   }
 

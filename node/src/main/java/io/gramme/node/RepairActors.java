@@ -1,6 +1,5 @@
 package io.gramme.node;
 
-import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.ringstate.RingProtocol;
 import io.gramme.config.NodeSettings;
@@ -76,6 +75,7 @@ final class RepairActors {
             () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
             shared.voters()::standing,
             shared.voters()::losses,
+            dependencies.view()::isNewRing,
             antiEntropy,
             dependencies.view().reports()::publishWithoutVote);
     return host -> new Enrolments(host, enrolments, node.randomness().getAsLong() >>> 2);
@@ -144,8 +144,6 @@ final class RepairActors {
             admission,
             new Checkpoints(dependencies.settings().dataDirectory().resolve("transfers")),
             dependencies.settings().transfers(),
-            () ->
-                dependencies.view().catalog().filter(BucketCatalog::hasConsistentTypes).isPresent(),
             dependencies.view()::maxReplicas,
             (of, partition, reached) ->
                 ring.tell(new RingProtocol.PublishProgress(of, partition, reached)),

@@ -20,9 +20,4 @@ public interface Worker {
 
   /** The constant time between two calls of {@link #onTick}. */
   Duration tickInterval();
-
-  /** Ticks begin as soon as this is true, and then never end. */
-  default boolean isActive() {
-    return true;
-  }
 }

@@ -47,8 +47,6 @@ public final class WorkerActor<W extends Worker> extends AbstractBehavior<Worker
       ActorRef<VnodeProtocol.Command> vnodes,
       ActorRef<Admission.Command> admission) {}
 
-  private final TimerScheduler<InputDue<W>> timers;
-  private final InputDue<W> tick = new InputDue<>(it -> it.worker.onTick());
   private final W worker;
   private Peers peers = Peers.NONE;
 
@@ -66,7 +64,6 @@ public final class WorkerActor<W extends Worker> extends AbstractBehavior<Worker
       Dependencies dependencies,
       Function<Host, W> newWorker) {
     super(context);
-    this.timers = timers;
     ThisNode node = dependencies.node();
     var vnodes = NodeRefs.of(Vnodes.PATH, context.getSystem(), node.id(), dependencies.vnodes());
     Function<Runnable, InputDue<W>> asMessage = callback -> new InputDue<>(it -> callback.run());
@@ -74,7 +71,8 @@ public final class WorkerActor<W extends Worker> extends AbstractBehavior<Worker
         new ActorHost<>(
             context, timers, asMessage, node, to -> vnodes.on(to, peers), dependencies.admission());
     this.worker = newWorker.apply(host);
-    startTicksIfActive();
+    timers.startTimerWithFixedDelay(
+        new InputDue<>(it -> it.worker.onTick()), worker.tickInterval());
   }
 
   @Override
@@ -84,17 +82,11 @@ public final class WorkerActor<W extends Worker> extends AbstractBehavior<Worker
 
   private Behavior<InputDue<W>> onInputDue(InputDue<W> message) {
     message.input().accept(this);
-    startTicksIfActive();
     return this;
   }
 
   private void changePeers(Peers now) {
     peers = now;
     worker.onPeers(now);
-  }
-
-  private void startTicksIfActive() {
-    if (worker.isActive() && !timers.isTimerActive(tick))
-      timers.startTimerWithFixedDelay(tick, worker.tickInterval());
   }
 }

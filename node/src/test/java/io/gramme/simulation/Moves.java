@@ -42,12 +42,7 @@ final class Moves implements RunningTransfers.Ports<Moves.Transfer> {
             Duration.ofMinutes(10));
     this.cleanup = new CleanupRunner(new ProcessHost(process), settings, view -> {});
     this.transfers =
-        new RunningTransfers<>(
-            process.id(),
-            settings.concurrentLimit(),
-            () -> process.machine.catalog().hasConsistentTypes(),
-            this::maxReplicas,
-            this);
+        new RunningTransfers<>(process.id(), settings.concurrentLimit(), this::maxReplicas, this);
   }
 
   private int maxReplicas() {

@@ -29,10 +29,10 @@ final class Voting {
                 this::elapsedMillis,
                 voters::standing,
                 voters::losses,
+                () -> false,
                 process.repair.ref,
                 withoutVote -> {}),
             0);
-    if (process.machine.catalog().hasConsistentTypes()) enrolments.onConsistentType();
   }
 
   void onRing(Ring ring) {
@@ -48,7 +48,7 @@ final class Voting {
 
   private void tickOften() {
     Machine machine = process.machine;
-    if (ticksOften || !machine.catalog().hasConsistentTypes()) return;
+    if (ticksOften) return;
     if (machine.ring().isSettled() && process.replica.votesWhereItShould()) return;
     ticksOften = true;
     process.after(

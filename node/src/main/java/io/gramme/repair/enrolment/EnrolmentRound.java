@@ -15,13 +15,14 @@ import java.util.List;
  * The protocol by which a replica gains its vote in the consensus rounds of a partition.
  *
  * <pre>
- *   begin ─► Waiting ─5 s─► Asking ─all promises─► Comparing ─equal─► Writing ─synced─► Enrolled
+ *   begin ─► Asking ─all promises─► Comparing ─equal─► Writing ─synced─► Enrolled
  * </pre>
  *
  * <p>A replica without a voter entry may have given promises and votes that it no longer stores.
- * After the wait, every phase that counted one of them has ended. Each majority that included this
- * replica also included another one, so the promises and records of <i>all</i> others cover what is
- * missing. The comparison follows the promises, and the synced voter entry follows the comparison.
+ * The round begins at least {@link #WAIT} after the last of them, when every phase that counted one
+ * has ended. Each majority that included this replica also included another one, so the promises
+ * and records of <i>all</i> others cover what is missing. The comparison follows the promises, and
+ * the synced voter entry follows the comparison.
  *
  * <p>No failure ends the round: it repeats its request. A round holds for one ring stamp and one
  * content of the replica. {@link Enrolments} replaces it when either changes, and passes it only
@@ -62,18 +63,9 @@ public sealed interface EnrolmentRound {
    * @param others the other replicas of all quorum groups, enrolled or not
    */
   static Step<EnrolmentRound, EnrolmentEffect> begin(List<NodeId> others) {
-    return Step.to(new Waiting(List.copyOf(others)), new Await(WAIT));
-  }
-
-  /** Waits for the end of all phases that can have counted a response of this replica. */
-  record Waiting(List<NodeId> others) implements EnrolmentRound {
-
-    @Override
-    public Step<EnrolmentRound, EnrolmentEffect> onTimer() {
-      return others.isEmpty()
-          ? new Comparing(Floor.NONE).onTimer()
-          : new Asking(others, Floor.NONE).onTimer();
-    }
+    return others.isEmpty()
+        ? new Comparing(Floor.NONE).onTimer()
+        : new Asking(List.copyOf(others), Floor.NONE).onTimer();
   }
 
   /**

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -35,7 +36,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides which replicas of this node enrol, and runs an {@link EnrolmentRound} with its messages
- * for each. It does nothing until a consistent type exists.
+ * for each.
  *
  * <p>A replica enrols if it has no voter entry. A replica that this node gains is the exception: it
  * enrols when its transfer requests that, behind the fences, and then also if it has an entry from
@@ -45,15 +46,15 @@ public final class Enrolments implements Worker {
 
   private static final Logger LOG = LoggerFactory.getLogger(Enrolments.class);
 
-  /** The interval of {@link #onTick}, once a consistent type exists. */
+  /** The interval of {@link #onTick}. */
   public static final Duration TICK = Duration.ofMillis(200);
 
   /** The maximum number of rounds. Further replicas wait for the end of one. */
   static final int MAX_ROUNDS = 2_048;
 
   /**
-   * The maximum number of timers that expire, and of entries that are read, in one tick. No queue
-   * overflows then.
+   * The maximum number of rounds that begin, of timers that expire, and of entries that are read,
+   * in one tick. No queue overflows then.
    */
   static final int MAX_STEPS_PER_TICK = 256;
 
@@ -75,15 +76,21 @@ public final class Enrolments implements Worker {
    * @param elapsedMillis a monotonic clock
    * @param standing whether this node's replica of a partition has a voter entry
    * @param lossCount a number that grows whenever that replica loses records or promises
+   * @param isNewRing whether the ring is known to be younger than this start of the node
    * @param antiEntropy compares partitions on request
-   * @param withoutVote receives the partitions without a vote at the first tick, and each change
+   * @param withoutVote receives the partitions without a vote at the first tick with a ring, and
+   *     each change
    */
   public record Dependencies(
       LongSupplier elapsedMillis,
       IntFunction<Standing> standing,
       IntToLongFunction lossCount,
+      BooleanSupplier isNewRing,
       ActorRef<AntiEntropy.Command> antiEntropy,
       Consumer<SortedSet<Integer>> withoutVote) {}
+
+  /** A replica had this count of losses at this time, so it has forgotten no later response. */
+  private record Loss(long count, long seenMillis) {}
 
   private final NodeId self;
   private final Host host;
@@ -96,13 +103,17 @@ public final class Enrolments implements Worker {
   /** For each partition whose transfer waits for the enrolment, the ref for the reply. */
   private final Map<Integer, ActorRef<Enrolled>> requests = new HashMap<>();
 
+  /** The latest loss of each replica that has had one since the start. */
+  private final Map<Integer, Loss> losses = new HashMap<>();
+
+  private final long startMillis;
+
   /** The partitions in whose quorum groups this node is, ascending. */
   private List<Integer> counted = List.of();
 
   private Optional<Ring> ring = Optional.empty();
   private Set<NodeId> reachable = Set.of();
   private Optional<SortedSet<Integer>> published = Optional.empty();
-  private boolean hasConsistentType;
   private long lastNumber;
 
   /**
@@ -114,6 +125,7 @@ public final class Enrolments implements Worker {
     this.host = host;
     this.dependencies = dependencies;
     this.lastNumber = lastNumber;
+    this.startMillis = dependencies.elapsedMillis().getAsLong();
     this.replies = host.replyTo(Reply.class, this::onReply);
     this.comparisons =
         host.replyTo(
@@ -121,21 +133,13 @@ public final class Enrolments implements Worker {
             done -> onResponse(done.number(), EnrolmentRound::onCompared));
   }
 
-  /** A consistent type exists. Types are never deleted, so a repetition has no effect. */
-  public void onConsistentType() {
-    if (hasConsistentType) return;
-    hasConsistentType = true;
-    ring.ifPresent(this::onRing);
-  }
-
   @Override
   public void onRing(Ring now) {
     if (ring.filter(before -> before.id().equals(now.id())).isEmpty()) requests.clear();
     requests.keySet().removeIf(partition -> now.stage(partition) == Stage.SETTLED);
     ring = Optional.of(now);
-    if (!hasConsistentType) return;
     counted = now.votingPartitionsOf(self);
-    updateRounds();
+    endOutdatedRounds();
   }
 
   @Override
@@ -157,29 +161,28 @@ public final class Enrolments implements Worker {
   /** Begins and replaces rounds, and lets their timers expire, the earliest first. */
   @Override
   public void onTick() {
-    counted.stream()
+    if (ring.isEmpty()) return;
+    SortedSet<Integer> withoutVote = withoutVote();
+    publish(withoutVote);
+    if (withoutVote.isEmpty() && requests.isEmpty() && byPartition.isEmpty()) return;
+    withoutVote.stream()
         .filter(partition -> dependencies.standing().apply(partition) == Standing.UNKNOWN)
         .limit(MAX_STEPS_PER_TICK)
         .forEach(this::readVoterEntry);
-    updateRounds();
+    endOutdatedRounds();
     long now = dependencies.elapsedMillis().getAsLong();
+    beginRounds(now);
     byPartition.values().stream()
         .filter(running -> running.dueMillis <= now)
         .sorted(Comparator.comparingLong(running -> running.dueMillis))
         .limit(MAX_STEPS_PER_TICK)
         .toList()
         .forEach(running -> running.apply(running.round.onTimer()));
-    publish(withoutVote());
   }
 
   @Override
   public Duration tickInterval() {
     return TICK;
-  }
-
-  @Override
-  public boolean isActive() {
-    return hasConsistentType;
   }
 
   /** The partitions in which a majority would count this node, but it is not known to vote. */
@@ -221,13 +224,31 @@ public final class Enrolments implements Worker {
     if (running != null && holds(running.enrolment)) running.apply(input.apply(running.round));
   }
 
-  private void updateRounds() {
+  private void endOutdatedRounds() {
     for (Running running : List.copyOf(byPartition.values()))
       if (!holds(running.enrolment)) end(running);
+  }
+
+  private void beginRounds(long now) {
+    int limit = Math.min(MAX_ROUNDS, byPartition.size() + MAX_STEPS_PER_TICK);
     for (int partition : counted) {
-      if (byPartition.size() >= MAX_ROUNDS) return;
-      if (!byPartition.containsKey(partition) && mustEnrol(partition)) begin(partition);
+      if (byPartition.containsKey(partition) || !mustEnrol(partition)) continue;
+      long lossCount = dependencies.lossCount().applyAsLong(partition);
+      if (haveForgottenPhasesEnded(partition, lossCount, now) && byPartition.size() < limit)
+        begin(partition, lossCount);
     }
+  }
+
+  /** A replica forgets a response only by a loss, or before this start if the ring existed then. */
+  private boolean haveForgottenPhasesEnded(int partition, long lossCount, long now) {
+    long wait = EnrolmentRound.WAIT.toMillis();
+    if (lossCount == 0) return now - startMillis >= wait || dependencies.isNewRing().getAsBoolean();
+    Loss latest =
+        losses.merge(
+            partition,
+            new Loss(lossCount, now),
+            (known, seen) -> known.count() == seen.count() ? known : seen);
+    return now - latest.seenMillis() >= wait;
   }
 
   private boolean holds(Enrolment enrolment) {
@@ -238,7 +259,7 @@ public final class Enrolments implements Worker {
         && enrolment.lossCount() == dependencies.lossCount().applyAsLong(partition);
   }
 
-  /** A new replica that is COMPLETE has lost its entry, or the type is newer than the transfer. */
+  /** A new replica that is COMPLETE has lost its entry, or version 0.6.0 ran its transfer. */
   private boolean mustEnrol(int partition) {
     if (requests.containsKey(partition)) return true;
     if (dependencies.standing().apply(partition) != Standing.NOT_VOTING) return false;
@@ -248,11 +269,10 @@ public final class Enrolments implements Worker {
   }
 
   /** A round that cannot end must not take the place of one that can. */
-  private void begin(int partition) {
+  private void begin(int partition, long lossCount) {
     Ring now = ring.orElseThrow();
     List<NodeId> others = now.voters(partition).stream().filter(it -> !it.equals(self)).toList();
     if (!reachable.containsAll(others)) return;
-    long lossCount = dependencies.lossCount().applyAsLong(partition);
     Running running =
         new Running(
             new Enrolment(++lastNumber, partition, now.id(), now.stamp(partition), lossCount));

@@ -200,8 +200,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
     if (round instanceof TransferRound.Queued) return Phase.QUEUED;
     if (round instanceof TransferRound.Fetching) return Phase.FETCHING;
     if (round instanceof TransferRound.Pausing) return Phase.PAUSING;
-    if (round instanceof TransferRound.Comparing comparing)
-      return comparing.isLast() ? Phase.CONFIRMING : Phase.COMPARING;
+    if (round instanceof TransferRound.Comparing) return Phase.COMPARING;
     if (round instanceof TransferRound.Spreading) return Phase.CONFIRMING;
     if (round instanceof TransferRound.Enrolling) return Phase.ENROLLING;
     if (round instanceof TransferRound.Ready) return Phase.READY;

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
@@ -34,7 +33,6 @@ public final class RunningTransfers<T> {
   private record Running<T>(long number, T transfer) {}
 
   private final NodeId self;
-  private final BooleanSupplier hasConsistentType;
   private final IntSupplier maxReplicas;
   private final Ports<T> ports;
   private final Map<Integer, Running<T>> running = new TreeMap<>();
@@ -48,18 +46,11 @@ public final class RunningTransfers<T> {
 
   /**
    * @param limit the number of partitions that the node fetches at the same time
-   * @param hasConsistentType true before any call of {@link #onConsistentType}
    * @param maxReplicas returns the highest {@code n_val} of any bucket
    */
-  public RunningTransfers(
-      NodeId self,
-      int limit,
-      BooleanSupplier hasConsistentType,
-      IntSupplier maxReplicas,
-      Ports<T> ports) {
+  public RunningTransfers(NodeId self, int limit, IntSupplier maxReplicas, Ports<T> ports) {
     this.self = self;
     this.queue = new FetchQueue(limit);
-    this.hasConsistentType = hasConsistentType;
     this.maxReplicas = maxReplicas;
     this.ports = ports;
   }
@@ -73,10 +64,6 @@ public final class RunningTransfers<T> {
     ring = Optional.of(now);
     all().forEach(each -> ports.tell(each, runner -> runner.onRing(now)));
     startMissing();
-  }
-
-  void onConsistentType() {
-    all().forEach(each -> ports.tell(each, TransferRunner::onConsistentType));
   }
 
   void setPaused(boolean paused) {
@@ -108,7 +95,6 @@ public final class RunningTransfers<T> {
       if (running.containsKey(partition) || now.range(partition, self).isEmpty()) continue;
       T transfer = ports.start(++lastNumber, partition, now);
       running.put(partition, new Running<>(lastNumber, transfer));
-      if (hasConsistentType.getAsBoolean()) ports.tell(transfer, TransferRunner::onConsistentType);
     }
   }
 

@@ -35,15 +35,15 @@ import java.util.stream.Stream;
  *              ▲                  │ failed         publishes READY                     │
  *              └──── Pausing ◄────┘                                                    │
  *                                                                                      │
- *   Finished ◄─settled─ Complete ◄─equal─ Comparing ◄───all old replicas are fenced────┘
- *               publishes COMPLETE ◄─enrolled─ Enrolling, instead, if a consistent type exists
+ *   Finished ◄─settled─ Complete ◄─enrolled─ Enrolling ◄──all old replicas are fenced──┘
+ *               publishes COMPLETE
  * </pre>
  *
  * <p>The fetch only saves time: it can miss concurrent writes, and its source can lack data. The
- * comparison with all other replicas ensures that nothing is missing. The second comparison is the
- * decisive one. It starts after the fence excludes coordinators that still use the pending stage
- * and do not write to this node. If a consistent type exists, the replica enrols instead, which
- * includes that comparison. It thus takes over the promises of the old replicas before they leave.
+ * comparison with all other replicas ensures that nothing is missing. The decisive comparison is
+ * that of the enrolment. It starts after the fence excludes coordinators that still use the pending
+ * stage and do not write to this node. The enrolment also takes over the promises of the old
+ * replicas before they leave.
  *
  * <p>A bucket with a higher {@code n_val} than the ring's N has further replicas, which run no
  * transfer. This node fences them too. It then has all earlier writes, and passes them to the new
@@ -75,10 +75,7 @@ sealed interface TransferRound {
     return Step.to(this);
   }
 
-  /**
-   * An old replica has responded to the fence. Its promises prove that a consistent type exists,
-   * even if this node does not know the type yet.
-   */
+  /** An old replica has responded to the fence. One with promises confirms with them. */
   default Step<TransferRound, TransferEffect> onFenceReply(Reply reply) {
     if (reply instanceof Refused refused)
       return onNotFenced(
@@ -86,9 +83,8 @@ sealed interface TransferRound {
           refused.why() == Reason.HINTS_FULL
               ? "it delivers its hints before it leaves"
               : refused.why().name());
-    if (reply instanceof HighestPromise)
-      return onConsistentType().and(round -> round.onFenced(reply.from()));
-    return reply instanceof Fenced ? onFenced(reply.from()) : Step.to(this);
+    boolean isFenced = reply instanceof Fenced || reply instanceof HighestPromise;
+    return isFenced ? onFenced(reply.from()) : Step.to(this);
   }
 
   /**
@@ -106,11 +102,6 @@ sealed interface TransferRound {
   /** This replica has enrolled since the request. */
   default Step<TransferRound, TransferEffect> onEnrolled() {
     return Step.to(this);
-  }
-
-  /** A consistent type exists. */
-  default Step<TransferRound, TransferEffect> onConsistentType() {
-    return Step.to(with(progress().withConsistentType()));
   }
 
   /** The timer of the last {@link TransferEffect.Await} has expired. */
@@ -209,7 +200,7 @@ sealed interface TransferRound {
   static Step<TransferRound, TransferEffect> begin(
       Plan plan, Checkpoint checkpoint, RingView view, Set<NodeId> reachable) {
     TransferRoundProgress progress =
-        new TransferRoundProgress(plan, checkpoint, view, reachable, 0, 0, 0, "", false);
+        new TransferRoundProgress(plan, checkpoint, view, reachable, 0, 0, 0, "");
     if (view.stage() == Stage.SETTLED) return Finished.now();
     if (view.has(TransferProgress.COMPLETE)) return Complete.enter(progress);
     if (view.has(TransferProgress.READY)) return Ready.enter(progress);
@@ -288,18 +279,13 @@ sealed interface TransferRound {
     }
   }
 
-  /**
-   * Waits for the comparison of this replica with all others.
-   *
-   * @param isLast whether all others have stored the fence
-   */
-  record Comparing(TransferRoundProgress progress, boolean isLast) implements TransferRound {
+  /** Waits for the comparison of this replica with all others. */
+  record Comparing(TransferRoundProgress progress) implements TransferRound {
 
-    static Step<TransferRound, TransferEffect> begin(
-        TransferRoundProgress progress, boolean isLast) {
+    static Step<TransferRound, TransferEffect> begin(TransferRoundProgress progress) {
       TransferRoundProgress next = progress.numbered();
       return Step.to(
-          new Comparing(next, isLast),
+          new Comparing(next),
           new Compare(next.number()),
           next.await(next.plan().settings().timeout()));
     }
@@ -307,15 +293,7 @@ sealed interface TransferRound {
     @Override
     public Step<TransferRound, TransferEffect> onCompared(long number) {
       if (number != progress.number()) return Step.to(this);
-      return isLast
-          ? Spreading.begin(progress.withoutFailures())
-          : Ready.enter(progress.withoutFailures());
-    }
-
-    @Override
-    public Step<TransferRound, TransferEffect> onConsistentType() {
-      TransferRoundProgress now = progress.withConsistentType();
-      return isLast ? new Enrolling(now).onTimer() : Step.to(with(now));
+      return Ready.enter(progress.withoutFailures());
     }
 
     /** Repeats the request, because a comparison can take longer than the timeout. */
@@ -329,7 +307,7 @@ sealed interface TransferRound {
 
     @Override
     public TransferRound with(TransferRoundProgress other) {
-      return new Comparing(other, isLast);
+      return new Comparing(other);
     }
   }
 
@@ -390,10 +368,7 @@ sealed interface TransferRound {
     }
 
     private Step<TransferRound, TransferEffect> ask() {
-      if (unfenced.isEmpty())
-        return progress.mustEnrol()
-            ? new Enrolling(progress.withoutFailures()).onTimer()
-            : Comparing.begin(progress.withoutFailures(), true);
+      if (unfenced.isEmpty()) return new Enrolling(progress.withoutFailures()).onTimer();
       List<TransferEffect> effects = new ArrayList<>();
       for (NodeId holder : progress.plan().fenced()) {
         if (unfenced.contains(holder)) effects.add(new Fence(holder));
@@ -464,13 +439,6 @@ sealed interface TransferRound {
     }
 
     @Override
-    public Step<TransferRound, TransferEffect> onConsistentType() {
-      return progress.mustEnrol()
-          ? Step.to(this)
-          : new Enrolling(progress.withConsistentType()).onTimer();
-    }
-
-    @Override
     public Step<TransferRound, TransferEffect> onTimer() {
       return Step.to(
           this,
@@ -520,11 +488,6 @@ sealed interface TransferRound {
 
     @Override
     public Step<TransferRound, TransferEffect> onReachable(Set<NodeId> reachable) {
-      return Step.to(this);
-    }
-
-    @Override
-    public Step<TransferRound, TransferEffect> onConsistentType() {
       return Step.to(this);
     }
 

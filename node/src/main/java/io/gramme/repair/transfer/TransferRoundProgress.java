@@ -25,8 +25,6 @@ import java.util.Set;
  * @param sourcesTried number of failed sources, which selects the next one
  * @param failures number of consecutive failures
  * @param lastError message of the last failure; empty after progress
- * @param mustEnrol whether the bucket properties or the promises of an old replica have shown a
- *     consistent type
  */
 record TransferRoundProgress(
     Plan plan,
@@ -36,8 +34,7 @@ record TransferRoundProgress(
     long number,
     int sourcesTried,
     int failures,
-    String lastError,
-    boolean mustEnrol) {
+    String lastError) {
 
   private static final int MAX_DOUBLINGS = 5;
 
@@ -53,7 +50,7 @@ record TransferRoundProgress(
 
   /** Starts to fetch, or to compare if there is nothing to fetch. */
   Step<TransferRound, TransferEffect> advance() {
-    if (checkpoint.isEnd() || plan.sources().isEmpty()) return Comparing.begin(this, false);
+    if (checkpoint.isEnd() || plan.sources().isEmpty()) return Comparing.begin(this);
     return source().isEmpty()
         ? Step.to(
             new Pausing(withError("no node that stores the partition is reachable")),
@@ -81,15 +78,7 @@ record TransferRoundProgress(
   Step<TransferRound, TransferEffect> failed(String why) {
     TransferRoundProgress next =
         new TransferRoundProgress(
-            plan,
-            checkpoint,
-            view,
-            reachable,
-            number,
-            sourcesTried + 1,
-            failures + 1,
-            why,
-            mustEnrol);
+            plan, checkpoint, view, reachable, number, sourcesTried + 1, failures + 1, why);
     return next.failures == FAILURES_BEFORE_COMPARISON
         ? Step.to(new Pausing(next), new TransferEffect.Compare(number), awaitBackOff())
         : Step.to(new Pausing(next), awaitBackOff());
@@ -109,46 +98,32 @@ record TransferRoundProgress(
   }
 
   TransferRoundProgress with(Checkpoint other) {
-    return new TransferRoundProgress(
-        plan, other, view, reachable, number, sourcesTried, 0, "", mustEnrol);
+    return new TransferRoundProgress(plan, other, view, reachable, number, sourcesTried, 0, "");
   }
 
   TransferRoundProgress with(RingView other) {
     return new TransferRoundProgress(
-        plan, checkpoint, other, reachable, number, sourcesTried, failures, lastError, mustEnrol);
+        plan, checkpoint, other, reachable, number, sourcesTried, failures, lastError);
   }
 
   TransferRoundProgress with(Set<NodeId> others) {
     return new TransferRoundProgress(
-        plan, checkpoint, view, others, number, sourcesTried, failures, lastError, mustEnrol);
+        plan, checkpoint, view, others, number, sourcesTried, failures, lastError);
   }
 
   TransferRoundProgress withError(String why) {
     return new TransferRoundProgress(
-        plan, checkpoint, view, reachable, number, sourcesTried, failures, why, mustEnrol);
+        plan, checkpoint, view, reachable, number, sourcesTried, failures, why);
   }
 
   /** Resets the number of failures after progress. */
   TransferRoundProgress withoutFailures() {
     return new TransferRoundProgress(
-        plan, checkpoint, view, reachable, number, sourcesTried, 0, "", mustEnrol);
-  }
-
-  TransferRoundProgress withConsistentType() {
-    return new TransferRoundProgress(
-        plan, checkpoint, view, reachable, number, sourcesTried, failures, lastError, true);
+        plan, checkpoint, view, reachable, number, sourcesTried, 0, "");
   }
 
   TransferRoundProgress numbered() {
     return new TransferRoundProgress(
-        plan,
-        checkpoint,
-        view,
-        reachable,
-        number + 1,
-        sourcesTried,
-        failures,
-        lastError,
-        mustEnrol);
+        plan, checkpoint, view, reachable, number + 1, sourcesTried, failures, lastError);
   }
 }

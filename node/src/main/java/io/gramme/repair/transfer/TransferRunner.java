@@ -105,11 +105,6 @@ public final class TransferRunner {
     apply(round.onReachable(reachable));
   }
 
-  /** A consistent type exists. A repetition has no effect. */
-  public void onConsistentType() {
-    apply(round.onConsistentType());
-  }
-
   public void onFetchGranted() {
     apply(round.onFetchGranted());
   }

@@ -17,7 +17,6 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -49,11 +48,6 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
   /** The reachable peers or their addresses have changed. */
   public record PeersChanged(Peers peers) implements Command {}
 
-  /**
-   * A consistent type exists, so the running transfers end with an enrolment. It can be repeated.
-   */
-  public record ConsistentTypeFound() implements Command {}
-
   /** An operator pauses all transfers, also across restarts. */
   public record Pause(ActorRef<TransfersView> replyTo) implements Command {}
 
@@ -78,8 +72,6 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
    * @param antiEntropy compares partitions on request
    * @param enroller enrols replicas on request
    * @param checkpoints in a folder of the data directory
-   * @param hasConsistentType reads the bucket properties; true before any {@link
-   *     ConsistentTypeFound} is sent
    * @param maxReplicas returns the highest {@code n_val} of any bucket
    * @param progress publishes the transfer progress of this node
    * @param view receives each new view
@@ -92,7 +84,6 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
       ActorRef<Admission.Command> admission,
       Checkpoints checkpoints,
       TransferSettings settings,
-      BooleanSupplier hasConsistentType,
       IntSupplier maxReplicas,
       ProgressPublisher progress,
       Consumer<TransfersView> view) {}
@@ -119,7 +110,6 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
         new RunningTransfers<>(
             dependencies.node().id(),
             dependencies.settings().concurrentLimit(),
-            dependencies.hasConsistentType(),
             dependencies.maxReplicas(),
             new Children());
     this.cleanup = new WorkerActor.Ref<>(context.spawn(createCleanup(), "shedder"));
@@ -132,7 +122,6 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
     return newReceiveBuilder()
         .onMessage(RingChanged.class, this::onRingChanged)
         .onMessage(PeersChanged.class, this::onPeersChanged)
-        .onMessage(ConsistentTypeFound.class, this::onConsistentTypeFound)
         .onMessage(Pause.class, this::onPause)
         .onMessage(Resume.class, this::onResume)
         .onMessage(ChangeLimit.class, this::onChangeLimit)
@@ -150,11 +139,6 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
     peers = message.peers();
     cleanup.tellPeers(peers);
     running.all().forEach(each -> each.actor.tell(new PartitionTransfer.PeersChanged(peers)));
-    return this;
-  }
-
-  private Behavior<Command> onConsistentTypeFound(ConsistentTypeFound message) {
-    running.onConsistentType();
     return this;
   }
 

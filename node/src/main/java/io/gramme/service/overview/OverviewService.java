@@ -155,9 +155,7 @@ public final class OverviewService implements Overview {
             .map(it -> it.unverified());
     int clusterSize = admin.self().cluster().clusterSize().orElse(0);
     return new SettledCheck(self, ring, maxReplicas, replies, clusterSize)
-        .reasons(
-            unverified,
-            catalog.hasConsistentTypes() ? view.reports().withoutVote() : Optional.of(Set.of()));
+        .reasons(unverified, view.reports().withoutVote());
   }
 
   /**

@@ -11,7 +11,6 @@ import io.gramme.repair.enrolment.EnrolmentEffect.Await;
 import io.gramme.repair.enrolment.EnrolmentEffect.Compare;
 import io.gramme.repair.enrolment.EnrolmentEffect.WriteVoterEntry;
 import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,9 +23,8 @@ class EnrolmentRoundTest {
   private Step<EnrolmentRound, EnrolmentEffect> step = EnrolmentRound.begin(List.of(ANN, BOB));
 
   @Test
-  void asksAllOthersOnlyAfterTheWait() {
-    assertThat(step.effects()).containsExactly(new Await(Duration.ofSeconds(5)));
-    assertThat(step.next().onTimer().effects())
+  void asksAllOthers() {
+    assertThat(step.effects())
         .containsExactly(new AskForPromise(ANN), new AskForPromise(BOB), new Await(RETRY));
   }
 
@@ -53,20 +51,17 @@ class EnrolmentRoundTest {
 
   @Test
   void ignoresResponsesBeforeTheirRequests() {
-    EnrolmentRound waiting = step.next();
-    EnrolmentRound asking = waiting.onTimer().next();
+    EnrolmentRound asking = step.next();
     EnrolmentRound comparing =
         asking.onPromise(ANN, Floor.of(1)).next().onPromise(BOB, Floor.of(1)).next();
-    assertThat(waiting.onPromise(ANN, Floor.of(1))).isEqualTo(Step.to(waiting));
-    for (EnrolmentRound round : List.of(waiting, asking))
-      assertThat(round.onCompared()).isEqualTo(Step.to(round));
-    for (EnrolmentRound round : List.of(waiting, asking, comparing))
+    assertThat(asking.onCompared()).isEqualTo(Step.to(asking));
+    for (EnrolmentRound round : List.of(asking, comparing))
       assertThat(round.onWritten()).isEqualTo(Step.to(round));
   }
 
   @Test
   void onlyReplicaAsksNoOther() {
-    step = EnrolmentRound.begin(List.of()).next().onTimer();
+    step = EnrolmentRound.begin(List.of());
     assertThat(step.next().onCompared().effects()).contains(new WriteVoterEntry(Floor.of(0)));
   }
 }

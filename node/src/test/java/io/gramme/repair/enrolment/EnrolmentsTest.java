@@ -49,6 +49,7 @@ class EnrolmentsTest {
               this::elapsedMillis,
               this::standing,
               this::lossCount,
+              this::isNewRing,
               new ReplyTo<>(this::compare),
               published::add),
           0);
@@ -59,15 +60,15 @@ class EnrolmentsTest {
   private final List<GetPromise> questions = new ArrayList<>();
   private final Set<Integer> unread = new HashSet<>();
   private boolean holdsComparisons;
+  private boolean isNewRing;
   private int replies;
   private long now;
 
   @Test
-  void doesNothingWithoutConsistentType() {
-    enrolments.onRing(ring(4, ANN, BOB, CAT));
-    reach(PROMISES.keySet());
-    run(3 * WAIT);
-    assertThat(questions).isEmpty();
+  void enrolsWithoutWaitInNewRing() {
+    isNewRing = true;
+    start(ring(4, ANN, BOB, CAT));
+    run(TICK);
     assertThat(enrolments.withoutVote()).isEmpty();
   }
 
@@ -88,21 +89,22 @@ class EnrolmentsTest {
 
   @Test
   void furtherReplicasFollowAtTheLimit() {
+    holdsComparisons = true;
     start(ring(2 * Enrolments.MAX_ROUNDS, ANN));
     run(2 * WAIT - TICK);
-    assertThat(floors).hasSize(Enrolments.MAX_ROUNDS);
+    assertThat(heldComparisons).hasSize(Enrolments.MAX_ROUNDS);
+    holdsComparisons = false;
     run(WAIT);
     assertThat(enrolments.withoutVote()).isEmpty();
   }
 
   @Test
-  void enrolsOnlyOwnReplicasWhenRingFollowsType() {
+  void enrolsOwnReplicasAtOnceWhenRingArrivesLongAfterStart() {
     Ring ring = ring(16, ANN, BOB, CAT, DAN, EVE);
-    enrolments.onConsistentType();
     run(2 * WAIT);
     reach(PROMISES.keySet());
     enrolments.onRing(ring);
-    run(WAIT);
+    run(TICK);
     for (int partition = 0; partition < 16; partition++)
       assertThat(floors.containsKey(partition)).isEqualTo(ring.isPrimary(ANN, partition, 3));
   }
@@ -121,7 +123,7 @@ class EnrolmentsTest {
     start(ring(1, ANN, BOB, CAT));
     reach(Set.of(CAT));
     run(10 * WAIT);
-    assertThat(asked).containsExactly(CAT);
+    assertThat(asked).isEmpty();
     assertThat(floors).isEmpty();
     reach(Set.of(BOB, CAT));
     run(EnrolmentRound.RETRY.toMillis());
@@ -132,7 +134,7 @@ class EnrolmentsTest {
   void beginsAgainAfterLossDuringComparison() {
     startComparison(ring(1, ANN, BOB, CAT));
     losses.put(0, 1L);
-    expectNewRound();
+    expectNewRoundAfter(WAIT);
   }
 
   @Test
@@ -140,7 +142,7 @@ class EnrolmentsTest {
     Ring first = ring(1, ANN, BOB, CAT);
     startComparison(first);
     enrolments.onRing(next(first, ANN, BOB, CAT));
-    expectNewRound();
+    expectNewRoundAfter(0);
   }
 
   @Test
@@ -148,7 +150,7 @@ class EnrolmentsTest {
     Ring first = ring(1, ANN, BOB, CAT);
     startComparison(next(first, ANN, BOB, CAT));
     enrolments.onRing(next(first, ANN, BOB));
-    expectNewRound();
+    expectNewRoundAfter(0);
   }
 
   @Test
@@ -157,7 +159,7 @@ class EnrolmentsTest {
     startComparison(pending);
     assertThat(asked).containsExactlyInAnyOrder(BOB, CAT);
     enrolments.onRing(progressed(pending, TransferProgress.READY));
-    expectNewRound();
+    expectNewRoundAfter(0);
     assertThat(floors).containsEntry(0, 9L);
   }
 
@@ -168,7 +170,7 @@ class EnrolmentsTest {
     floors.remove(1);
     losses.put(1, 1L);
     assertThat(enrolments.withoutVote()).containsExactly(1);
-    expectNewRound();
+    expectNewRoundAfter(WAIT);
   }
 
   @Test
@@ -179,7 +181,6 @@ class EnrolmentsTest {
     assertThat(questions).isEmpty();
     assertThat(enrolments.withoutVote()).containsExactly(0);
     reportFences(joint);
-    run(WAIT);
     reportFences(joint);
     assertThat(replies).isZero();
     run(TICK);
@@ -204,7 +205,7 @@ class EnrolmentsTest {
     Ring joint = progressed(next(ring(1, ANN, BOB, CAT), ANN), TransferProgress.READY);
     startComparison(joint);
     reportFences(joint);
-    expectNewRound();
+    expectNewRoundAfter(0);
     assertThat(replies).isOne();
   }
 
@@ -221,19 +222,11 @@ class EnrolmentsTest {
   }
 
   @Test
-  void gainedReplicaEnrolsByItselfWhenTypeIsNewerThanItsTransfer() {
+  void gainedReplicaEnrolsByItselfAfterItsTransfer() {
     Ring joint = progressed(next(ring(1, BOB, CAT, EVE), ANN, CAT, DAN), TransferProgress.READY);
     start(joint.with(joint.progress().with(0, ANN, TransferProgress.COMPLETE)));
     run(WAIT);
     assertThat(floors).containsEntry(0, 11L);
-  }
-
-  @Test
-  void isActiveOnlyWithConsistentType() {
-    enrolments.onRing(ring(2, ANN, BOB));
-    assertThat(enrolments.isActive()).isFalse();
-    enrolments.onConsistentType();
-    assertThat(enrolments.isActive()).isTrue();
   }
 
   @Test
@@ -252,7 +245,6 @@ class EnrolmentsTest {
   private void start(Ring ring) {
     enrolments.onRing(ring);
     reach(PROMISES.keySet());
-    enrolments.onConsistentType();
   }
 
   private void reportFences(Ring ring) {
@@ -268,13 +260,13 @@ class EnrolmentsTest {
     holdsComparisons = false;
   }
 
-  /** The responses to the earlier round have no effect, and the new one waits again. */
-  private void expectNewRound() {
+  /** The responses to the earlier round have no effect. */
+  private void expectNewRoundAfter(long millis) {
     heldComparisons.forEach(Runnable::run);
     host.respond();
-    run(WAIT - TICK);
+    run(millis);
     assertThat(enrolments.withoutVote()).isNotEmpty();
-    run(2 * TICK);
+    run(TICK);
     assertThat(enrolments.withoutVote()).isEmpty();
   }
 
@@ -299,6 +291,10 @@ class EnrolmentsTest {
     RingProgress progress = ring.progress();
     for (NodeId node : ring.gaining(0)) progress = progress.with(0, node, reached);
     return ring.with(progress);
+  }
+
+  private boolean isNewRing() {
+    return isNewRing;
   }
 
   private long elapsedMillis() {

@@ -193,19 +193,6 @@ class TransferRoundTest {
   }
 
   @Test
-  void publishesCompleteAfterComparisonBehindFences() {
-    fencing();
-    step = step.next().onFenced(ANN);
-    step = step.next().onFenced(ANN);
-    assertThat(step.effects()).isEmpty();
-    step = step.next().onFenced(BOB);
-    assertThat(step.effects()).containsExactly(new Compare(1), new Await(TIMEOUT));
-    step = step.next().onCompared(1);
-    assertThat(step.effects())
-        .containsExactly(new Publish(TransferProgress.COMPLETE), new Await(BACK_OFF));
-  }
-
-  @Test
   void fencesFurtherReplicasAndComparesAgainBeforeComplete() {
     NodeId eve = new NodeId("eve");
     Plan wide = new Plan(DAN, PLAN.holders(), List.of(BOB, eve), PLAN.settings());
@@ -214,11 +201,10 @@ class TransferRoundTest {
         .containsExactly(new Fence(ANN), new Fence(BOB), new Fence(eve), new Await(BACK_OFF));
     step = step.next().onFenced(ANN).and(round -> round.onFenced(BOB));
     assertThat(step.effects()).isEmpty();
-    step = step.next().onFenced(eve).next().onCompared(1);
-    assertThat(step.effects()).containsExactly(new Compare(2), new Await(TIMEOUT));
-    assertThat(step.next().onCompared(1).effects()).isEmpty();
-    assertThat(step.next().onConsistentType().effects()).contains(new Enrol());
-    assertThat(step.next().onCompared(2).effects())
+    step = step.next().onFenced(eve).next().onEnrolled();
+    assertThat(step.effects()).containsExactly(new Compare(1), new Await(TIMEOUT));
+    assertThat(step.next().onCompared(0).effects()).isEmpty();
+    assertThat(step.next().onCompared(1).effects())
         .contains(new Publish(TransferProgress.COMPLETE));
   }
 
@@ -231,15 +217,13 @@ class TransferRoundTest {
     step = step.next().onTimer();
     step = step.next().onFenced(ANN);
     step = step.next().onFenced(BOB);
-    assertThat(step.effects()).containsExactly(new Compare(2), new Await(TIMEOUT));
+    assertThat(step.effects()).containsExactly(new Enrol(), new Await(TIMEOUT));
     assertThat(step.next().onCompared(1).effects()).isEmpty();
   }
 
   @Test
-  void enrolsBehindFencesWhenConsistentTypeExists() {
+  void publishesCompleteAfterEnrolmentBehindFences() {
     fencing();
-    step = step.next().onConsistentType();
-    assertThat(step.effects()).isEmpty();
     assertThat(step.next().onEnrolled().effects()).isEmpty();
     step = step.next().onFenced(ANN);
     assertThat(step.effects()).isEmpty();
@@ -252,46 +236,13 @@ class TransferRoundTest {
     assertThat(step.next().onEnrolled().effects()).isEmpty();
   }
 
-  /** Otherwise the partition could settle, and the promises would leave with the old replicas. */
   @Test
-  void enrolsWhenOldReplicaHasPromisesOfTypeThatThisNodeDoesNotKnow() {
+  void takesPromisesOfOldReplicaAsItsFence() {
     fencing();
     step = step.next().onFenceReply(new HighestPromise(0, ANN, Floor.of(17)));
     assertThat(step.effects()).isEmpty();
     step = step.next().onFenceReply(new Fenced(0, BOB));
     assertThat(step.effects()).containsExactly(new Enrol(), new Await(TIMEOUT));
-  }
-
-  @Test
-  void enrolsOnlyAfterFencesWhenConsistentTypeExistsFromTheStart() {
-    step = step.next().onConsistentType();
-    step = step.next().onFetchGranted();
-    step = step.next().onStored(1, REST);
-    assertThat(step.next().onConsistentType().effects()).isEmpty();
-    step = step.next().onCompared(2);
-    assertThat(step.effects()).contains(new Publish(TransferProgress.READY));
-    step = step.next().onRingView(joint()).and(TransferRound::onTimer);
-    step = step.next().onFenced(ANN).and(round -> round.onFenced(BOB));
-    assertThat(step.effects()).containsExactly(new Enrol(), new Await(TIMEOUT));
-  }
-
-  @Test
-  void replacesLastComparisonByEnrolmentWhenConsistentTypeIsCreated() {
-    fencing();
-    step = step.next().onFenced(ANN).and(round -> round.onFenced(BOB));
-    step = step.next().onConsistentType();
-    assertThat(step.effects()).containsExactly(new Enrol(), new Await(TIMEOUT));
-    assertThat(step.next().onCompared(1).effects()).isEmpty();
-  }
-
-  /** The replica then enrols like one that has lost its disk. */
-  @Test
-  void staysCompleteWhenConsistentTypeIsCreatedLater() {
-    fencing();
-    step = step.next().onFenced(ANN).and(round -> round.onFenced(BOB));
-    step = step.next().onCompared(1).next().onConsistentType();
-    assertThat(step.effects()).isEmpty();
-    assertThat(step.next()).isInstanceOf(TransferRound.Complete.class);
   }
 
   @Test

@@ -49,7 +49,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -93,8 +92,6 @@ class TransfersTest {
   private final Map<Integer, TransferProgress> progress = new ConcurrentHashMap<>();
   private final Set<Key> refused = ConcurrentHashMap.newKeySet();
   private final VerifiedReplicas verified = VerifiedReplicas.allVerified();
-  private final TestProbe<Enrolments.EnrolGained> enroller = kit.createTestProbe();
-  private final AtomicBoolean hasConsistentType = new AtomicBoolean();
   private final Fences fencesOfAnn = new Fences();
   private final Fences fencesOfBob = new Fences();
   @TempDir Path root;
@@ -151,19 +148,6 @@ class TransfersTest {
     tell(with(joining, TransferProgress.COMPLETE));
     Awaitility.await().until(() -> view.get().incoming().isEmpty());
     assertThat(checkpoints.read(0, joining.id())).isEqualTo(Checkpoint.START);
-  }
-
-  @Test
-  void enrolsWhenCatalogHadConsistentTypeBeforeTransfer() {
-    hasConsistentType.set(true);
-    start();
-    Ring joint = with(joining(2), TransferProgress.READY);
-    for (int p = 0; p < PARTITIONS; p++) fencesOfBob.adopt(p, joint.stamp(p));
-    tell(joint);
-    var request = enroller.expectMessageClass(Enrolments.EnrolGained.class);
-    assertThat(progress).doesNotContainValue(TransferProgress.COMPLETE);
-    request.replyTo().tell(new Enrolments.Enrolled());
-    Awaitility.await().until(() -> progress.get(request.partition()) == TransferProgress.COMPLETE);
   }
 
   @Test
@@ -325,16 +309,27 @@ class TransfersTest {
                     TestNodes.of(ANN),
                     kit.spawn(rejecting()),
                     antiEntropy.narrow(),
-                    enroller.getRef()::tell,
+                    this::enrol,
                     kit.spawn(FreeAdmission.create()),
                     checkpoints,
                     SETTINGS,
-                    hasConsistentType::get,
                     () -> 1,
                     (of, partition, reached) -> progress.put(partition, reached),
                     view::set)),
             DispatcherSelector.fromConfig("gramme.vnode-dispatcher"));
     transfers.tell(new Transfers.PeersChanged(peers(true)));
+  }
+
+  /** The part of an enrolment that moves records. */
+  private void enrol(Enrolments.EnrolGained request) {
+    ActorRef<AntiEntropy.Compared> done =
+        kit.spawn(
+            Behaviors.receiveMessage(
+                compared -> {
+                  request.replyTo().tell(new Enrolments.Enrolled());
+                  return Behaviors.stopped();
+                }));
+    antiEntropy.tell(new AntiEntropy.Compare(request.partition(), request.of(), 0, done));
   }
 
   private void setPeers(boolean reachable) {
