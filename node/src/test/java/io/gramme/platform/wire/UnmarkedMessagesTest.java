@@ -50,7 +50,7 @@ class UnmarkedMessagesTest {
       RingKeeper: MergeDelta PeersChanged
       RingProtocol: Adopt Clear Commit CreateRing GetPlan GetRingSnapshot MeetMember PublishProgress Stage StageNewcomer
       TransferProtocol: CleanUpRecords
-      Transfers: ChangeLimit ConsistentTypeFound Pause PeersChanged Resume RingChanged
+      Transfers: ChangeLimit Pause PeersChanged Resume RingChanged
       VnodeProtocol: CreateVersion
       VoteProtocol: Enrol
       """;
