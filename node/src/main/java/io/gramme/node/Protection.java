@@ -1,6 +1,7 @@
 package io.gramme.node;
 
 import com.typesafe.config.Config;
+import io.gramme.cluster.access.Secret;
 import io.gramme.cluster.tls.CertificateNames;
 import io.gramme.cluster.tls.Certificates;
 import io.gramme.cluster.tls.NodeTls;
@@ -13,6 +14,7 @@ import io.gramme.config.SettingRefusedException;
 import io.gramme.service.security.StoredProtection;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Optional;
 
@@ -20,11 +22,15 @@ import java.util.Optional;
  * How a process protects its node. It survives a restart of the actors.
  *
  * @param tls empty for a node without a certificate
+ * @param operatorSecret that of the command line on this host. A command that has read it must also
+ *     pass after a restart of the actors
  */
-public record Protection(Exposure exposure, Optional<NodeTls> tls) implements AutoCloseable {
+public record Protection(Exposure exposure, Optional<NodeTls> tls, String operatorSecret)
+    implements AutoCloseable {
 
   /** A node on loopback without a certificate. */
-  public static final Protection NONE = new Protection(Exposure.LOOPBACK, Optional.empty());
+  public static final Protection NONE =
+      new Protection(Exposure.LOOPBACK, Optional.empty(), newSecret());
 
   /**
    * Decides by the settings and the data directory, before the node opens that.
@@ -42,7 +48,11 @@ public record Protection(Exposure exposure, Optional<NodeTls> tls) implements Au
     if (!exposure.isClosed()) stored.forgetInitialState();
     Optional<Certificates> certificates = certificates(gramme, exposure);
     return new Protection(
-        exposure, certificates.map(it -> new NodeTls(it, data, exposure.isClosed())));
+        exposure, certificates.map(it -> new NodeTls(it, data, exposure.isClosed())), newSecret());
+  }
+
+  private static String newSecret() {
+    return Secret.create(new SecureRandom());
   }
 
   private static Optional<Certificates> certificates(ConfigReader gramme, Exposure exposure) {
@@ -64,6 +74,12 @@ public record Protection(Exposure exposure, Optional<NodeTls> tls) implements Au
 
   public Optional<Certificates> certificates() {
     return tls.map(NodeTls::certificates);
+  }
+
+  /** It omits the secret. */
+  @Override
+  public String toString() {
+    return "Protection " + exposure;
   }
 
   /** Ends the threads. */

@@ -49,7 +49,6 @@ import io.gramme.service.status.ReplicaView;
 import io.gramme.storage.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -136,10 +135,10 @@ final class ServiceFactory {
   }
 
   /**
-   * Creates the secret of this start. Without a file, only the command line on this host lacks it.
+   * Stores the secret of this process. Without a file, only the command line on this host lacks it.
    */
-  private static Secret operatorSecret(Path dataDirectory) {
-    String secret = Secret.create(new SecureRandom());
+  private Secret operatorSecret(Path dataDirectory) {
+    String secret = peerClients.protection().operatorSecret();
     try {
       OperatorSecret.in(dataDirectory).write(secret);
     } catch (IOException e) {
