@@ -116,13 +116,13 @@ class ConditionalWriteTest {
   }
 
   @Test
-  void createsSiblingWhenClientSendsStaleContext() {
+  void replacesNoSiblingThatTheContextLacks() {
     write("PUT", "word", "", "1");
     String old = context("word");
     write("PUT", "word", "\nX-Riak-Vclock: " + old, "2");
-    assertThat(write("PUT", "word", "\nIf-Match: *\nX-Riak-Vclock: " + old, "3").status())
-        .isEqualTo(204);
-    assertThat(get("word").status()).isEqualTo(300);
+    assertThat(write("PUT", "word", "\nIf-Match: *\nX-Riak-Vclock: " + old, "3").body())
+        .startsWith("X-Riak-Vclock does not hold");
+    assertThat(get("word").body()).isEqualTo("2");
   }
 
   @Test

@@ -14,5 +14,6 @@ import java.util.function.Predicate;
 public record CheckTerms(HybridTime horizon, int vectorLimit, Predicate<Siblings> isChosen) {
 
   /** The terms for a consistent key, which needs none. */
-  public static final CheckTerms NONE = new CheckTerms(HybridTime.ZERO, 1, any -> false);
+  public static final CheckTerms NONE =
+      new CheckTerms(HybridTime.ZERO, Integer.MAX_VALUE, any -> false);
 }

@@ -367,6 +367,18 @@ class WireProtocolTest {
   /** Released nodes send these without their last field. */
   private static List<WireMessage> messagesWithOptionalField() {
     return List.of(
+        new VoteProtocol.Prepare(1, 63, 5, CART, 300, 0, 7, 2, REPLIES),
+        new VoteProtocol.Accept(
+            1,
+            63,
+            5,
+            CART,
+            ConsensusMessages.proposal(),
+            new ReplicationPolicy(3, Reconciliation.LAST_WRITE_WINS),
+            2,
+            REPLIES),
+        new VoteProtocol.Outbid(1, ANN, new Floor(9, new HybridTime(7))),
+        new VoteProtocol.HighestPromise(1, ANN, new Floor(9, new HybridTime(7))),
         new ConsensusProtocol.Decided(
             new ConsensusProtocol.Address(ANN, -7), 9, Decision.Refused.UNKNOWN, true),
         new TermsOfNode(
@@ -428,6 +440,7 @@ class WireProtocolTest {
         new Refusal.Unsatisfied(Requirement.PW, 1, 2),
         new Refusal.Unsatisfied(Requirement.R, 1, 2, List.of(ANN)),
         new Refusal.TimedOut(),
+        new Refusal.CheckFailed(2),
         new Refusal.Overloaded("busy"),
         new Refusal.DiskError(Refusal.DiskError.Kind.FULL),
         new Refusal.QuorumExceedsReplicas(3),

@@ -81,7 +81,7 @@ class VoterTest extends VoterFixture {
     assertThat(answerTo(accept(proposal(5)))).isEqualTo(STORED);
     assertThat(answerTo(accept(proposal(5)))).isEqualTo(STORED);
     assertThat(read()).isEqualTo(promised(proposal(5), true));
-    assertThat(voters.highestPromise(PARTITION)).isEqualTo(5);
+    assertThat(voters.highestPromise(PARTITION).ballot()).isEqualTo(5);
   }
 
   @Test
