@@ -18,6 +18,11 @@ public interface Clients extends Observer {
     return 1;
   }
 
+  /** Whether its requests need the votes of a majority, although its types are not consistent. */
+  default boolean needsVotes() {
+    return false;
+  }
+
   /** Runs the history until the faults may begin. */
   default void prepare() {}
 

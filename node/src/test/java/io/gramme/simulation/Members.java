@@ -113,7 +113,8 @@ public final class Members {
   }
 
   private boolean keepsMajority() {
-    if (!all.get(0).catalog().hasConsistentTypes()) return true;
+    if (!all.get(0).catalog().hasConsistentTypes()
+        && world.kinds.stream().noneMatch(Clients::needsVotes)) return true;
     return Math.min(world.scenario.replicas, latestRing().version().members().size()) > 2
         && all.stream().noneMatch(Machine::lacksVotes);
   }

@@ -88,8 +88,6 @@ public enum PlantedFault {
   BUNDLE_SKIPS_A_PART,
   /** A range takes an unfinished response for the end of its partition. */
   RANGE_PASSES_SHORTER_RESPONSE,
-  /** The tombstones of a range have the time at which they leave. */
-  RANGE_DELETE_TAKES_NEW_TIME,
   /** A read responds after R answers, whatever its token. */
   READ_IGNORES_TOKEN,
   /** The token of a write omits the client's earlier writes. */
@@ -104,7 +102,7 @@ public enum PlantedFault {
   QUERY_PASSES_FENCE,
   /** A partition counts for a query although its node has cleaned it up during the scan. */
   CLEANUP_DURING_SCAN_COUNTS,
-  /** A renewed version has the time of the renewal. */
+  /** A renewed version ranks by the time of the renewal. */
   RENEWAL_TAKES_NEW_TIME,
   /** A delete writes nothing if its read has found a tombstone. */
   DELETE_TRUSTS_A_TOMBSTONE,

@@ -11,6 +11,7 @@ import io.gramme.request.consensus.ConsensusPlan;
 import io.gramme.request.consensus.ConsensusProtocol;
 import io.gramme.request.consensus.ConsensusRequests;
 import io.gramme.request.consensus.Decision;
+import io.gramme.request.consensus.StoredVersions;
 import io.gramme.request.coordination.ReplicaSet;
 import io.gramme.request.coordination.Trace;
 import io.gramme.request.coordination.running.CoordinationSettings;
@@ -110,6 +111,10 @@ final class Requests implements ConsensusHost, RequestActors<Requests.Actor> {
         };
     boolean forgets = world.has(PlantedFault.RETRY_FORGETS_PROPOSAL);
     consensus.submit(plan, timeout, Trace.NONE, forgets ? forgetting : callback);
+  }
+
+  StoredVersions stored() {
+    return consensus.stored();
   }
 
   /** Simulated peers have no address that shows a new process, so each return counts as a start. */

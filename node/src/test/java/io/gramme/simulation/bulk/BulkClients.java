@@ -23,7 +23,6 @@ import io.gramme.simulation.DiskFaults;
 import io.gramme.simulation.KeyValue;
 import io.gramme.simulation.Machine;
 import io.gramme.simulation.NodeProcess;
-import io.gramme.simulation.PlantedFault;
 import io.gramme.simulation.RandomSource;
 import io.gramme.simulation.World;
 import io.gramme.storage.Loss;
@@ -46,12 +45,6 @@ public final class BulkClients implements Clients {
   private static final int REQUESTS = 70;
   private static final int WORK_MILLIS = 20_000;
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
-
-  /**
-   * A tombstone must lose against each write of this time before its read. An older one is in the
-   * row "one of two concurrent writes".
-   */
-  private static final int YIELDING_MILLIS = 10_000;
 
   private final World world;
   private final RandomSource random;
@@ -205,17 +198,12 @@ public final class BulkClients implements Clients {
     process.after(
         random.below(200),
         () -> {
-          boolean isLate = world.has(PlantedFault.RANGE_DELETE_TAKES_NEW_TIME);
-          long millis = isLate ? process.machine.wallMillis() + 15_000 : readMillis;
-          merge(
-              store,
-              range,
-              new RangeDeletion(BUCKET, range, millis, random.bits()).nextBatch(),
-              readMillis);
+          var deletion = new RangeDeletion(BUCKET, range, readMillis, random.bits());
+          merge(store, range, deletion.nextBatch());
         });
   }
 
-  private void merge(KeyValue store, Range range, RecordBatch batch, long readMillis) {
+  private void merge(KeyValue store, Range range, RecordBatch batch) {
     Map<Key, Siblings> read = new LinkedHashMap<>();
     for (RangeEntry entry : range.entries())
       if (!entry.isOmitted()) read.put(keyOf(entry.name()), entry.siblings());
@@ -224,8 +212,7 @@ public final class BulkClients implements Clients {
       history.onTombstone(item.siblings());
       world.count(
           BulkEvent.WRITES_DURING_DELETES,
-          history.checkYielding(
-              read.get(item.key()), item.siblings(), readMillis - YIELDING_MILLIS));
+          history.checkYielding(read.get(item.key()), item.siblings()));
     }
     store.merge(
         BUCKET,

@@ -30,9 +30,7 @@ public record BulkFaults(World world) implements Observer {
           PlantedFault.BUNDLE_SKIPS_A_PART,
           "a (batch|range) returns .*",
           PlantedFault.RANGE_PASSES_SHORTER_RESPONSE,
-          "a range misses .*",
-          PlantedFault.RANGE_DELETE_TAKES_NEW_TIME,
-          "a range deletes a write .*");
+          "a range misses .*");
 
   @Override
   public void serve(NodeProcess at, Command command, Consumer<Command> vnode) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 final class BulkHistory {
 
   private static final Comparator<Version> RANK =
-      Comparator.comparing(Version::time).thenComparing(Version::dot);
+      Comparator.comparing(Version::rank).thenComparing(Version::dot);
 
   /** What a majority of the primaries has stored when a read begins. */
   record Promise(Optional<Version> written, List<Version> deleted) {}
@@ -57,18 +57,13 @@ final class BulkHistory {
   }
 
   /**
-   * Checks a tombstone against the acknowledged writes that its read has missed. Only the time just
-   * after the version that it has read may tie with one.
+   * Checks a tombstone against the acknowledged writes that are later than what it has read.
    *
-   * @param sinceMillis the time from which on a write must win
    * @return the number of such writes
    */
-  long checkYielding(Siblings read, Siblings tombstone, long sinceMillis) {
+  long checkYielding(Siblings read, Siblings tombstone) {
     List<Version> missed =
-        acknowledged.stream()
-            .filter(it -> it.time().compareTo(read.latestTime().next()) > 0)
-            .filter(it -> it.time().millis() >= sinceMillis)
-            .toList();
+        acknowledged.stream().filter(it -> it.rank().compareTo(read.rank()) > 0).toList();
     if (missed.stream().anyMatch(it -> RANK.compare(tombstone.versions().get(0), it) > 0))
       throw new ViolationException(key, "a range deletes a write that it has not read");
     return missed.size();

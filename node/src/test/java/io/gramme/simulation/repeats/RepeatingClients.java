@@ -20,16 +20,17 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Value;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
-import io.gramme.request.consensus.StoredVersions;
+import io.gramme.replica.vnode.protocol.VoteProtocol;
 import io.gramme.request.coordination.ReadOptions;
+import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
+import io.gramme.simulation.Attempt;
 import io.gramme.simulation.Clients;
 import io.gramme.simulation.Machine;
 import io.gramme.simulation.NodeProcess;
 import io.gramme.simulation.PlantedFault;
 import io.gramme.simulation.RandomSource;
-import io.gramme.simulation.ViolationException;
 import io.gramme.simulation.World;
 import io.gramme.storage.records.StoredCopy;
 import java.time.Duration;
@@ -40,7 +41,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -84,7 +84,6 @@ public final class RepeatingClients implements Clients {
   private final RandomSource random;
   private final Map<Key, SyncedCopies> copies = new HashMap<>();
   private final Map<Key, Long> lossyUntilMillis = new HashMap<>();
-  private final Map<NodeProcess, StoredVersions> renewals = new HashMap<>();
   private long endMillis;
 
   public RepeatingClients(World world) {
@@ -116,7 +115,7 @@ public final class RepeatingClients implements Clients {
     for (int i = 0; i < KEYS; i++) {
       Key key = new Key(random.any(List.of(CARTS, SESSIONS, SETS)), Blob.utf8("r" + i));
       copies.put(key, new SyncedCopies(key));
-      at(random.below(BEGIN_MILLIS), attempt -> create(attempt, key));
+      Attempt.after(world, random.below(BEGIN_MILLIS), attempt -> create(attempt, key));
     }
   }
 
@@ -130,7 +129,7 @@ public final class RepeatingClients implements Clients {
     var options = WriteOptions.defaults(TIMEOUT).with(identity());
     Kind other = isSet ? Kind.REMOVE : Kind.RENEWAL;
     Kind kind = key.bucket().equals(CARTS) || random.chance(400) ? Kind.DELETE : other;
-    then(
+    attempt.then(
         attempt.write(key, Context.NONE, payload, isSet ? options : options.lasting(FIRST)),
         outcome -> {
           if (outcome instanceof WriteOutcome.Written it)
@@ -166,10 +165,11 @@ public final class RepeatingClients implements Clients {
     private void next(int number) {
       if (number > ATTEMPTS || isDone()) return;
       Duration timeout = number == 1 ? Duration.ofMillis(random.between(5, 300)) : TIMEOUT;
-      at(
+      Attempt.after(
+          world,
           random.below(50),
           attempt ->
-              then(
+              attempt.then(
                   run(attempt, timeout),
                   effect ->
                       effect.ifPresentOrElse(it -> onDone(attempt, it), () -> next(number + 1))));
@@ -190,20 +190,20 @@ public final class RepeatingClients implements Clients {
         case RENEWAL ->
             attempt
                 .renew(key, reading, writing.lasting(RENEWED))
-                .thenApply(told -> told.map(millis -> it -> Attempt.expiryOf(it) >= millis));
+                .thenApply(RepeatingClients::ifRenewed);
       };
     }
 
     /** An effect must hold against a replica that has missed it. */
     private void onDone(Attempt attempt, Predicate<Siblings> effect) {
       // Guarantees permits a stale read, and an operation concerns only what it has read.
-      if (attempt.read.isEmpty()) return;
+      if (attempt.read().isEmpty()) return;
       Reconciliation rule =
           key.bucket().equals(SESSIONS)
               ? Reconciliation.LAST_WRITE_WINS
               : Reconciliation.KEEP_SIBLINGS;
       world.count(RepeatEvent.CHECKED_OPERATIONS, 1);
-      if (effect.test(attempt.read)) world.count(RepeatEvent.EFFECTS_FOUND_BY_READS, 1);
+      if (effect.test(attempt.read())) world.count(RepeatEvent.EFFECTS_FOUND_BY_READS, 1);
       copies
           .get(key)
           .checkDone(
@@ -217,49 +217,32 @@ public final class RepeatingClients implements Clients {
     return outcome instanceof WriteOutcome.Refused ? Optional.empty() : Optional.of(effect);
   }
 
+  private static Optional<Predicate<Siblings>> ifRenewed(ReadOutcome outcome) {
+    return outcome instanceof ReadOutcome.Found told && !told.siblings().isDeleted()
+        ? Optional.of(it -> expiryOf(it) >= expiryOf(told.siblings()))
+        : Optional.empty();
+  }
+
+  private static long expiryOf(Siblings siblings) {
+    return siblings.firstExpiryMillis().orElse(0);
+  }
+
   private static boolean lacksTea(Siblings set) {
     var elements = (DataValue.Elements) DataValue.of(DataType.SET, set.state().root());
     return !elements.values().contains(TEA);
   }
 
-  private void at(long millis, Consumer<Attempt> request) {
-    world.timeline.after(
-        millis,
-        () ->
-            world
-                .members
-                .anyParticipant()
-                .deliver(
-                    it ->
-                        request.accept(
-                            new Attempt(
-                                it, renewals.computeIfAbsent(it, any -> new StoredVersions())))));
-  }
-
-  /** A stage would swallow a violation. */
-  private <T> void then(CompletionStage<T> stage, Consumer<T> action) {
-    stage
-        .thenAccept(action)
-        .exceptionally(
-            failure -> {
-              world.timeline.after(
-                  0,
-                  () -> {
-                    throw failure.getCause() instanceof ViolationException violation
-                        ? violation
-                        : new IllegalStateException(failure);
-                  });
-              return null;
-            });
-  }
-
   @Override
   public void send(NodeProcess from, NodeId to, VnodeProtocol.Command command, Runnable network) {
     boolean isLost =
-        command instanceof VnodeProtocol.Merge merge
-            && !to.equals(from.id())
-            && world.now() < lossyUntilMillis.getOrDefault(merge.key(), 0L);
+        !to.equals(from.id())
+            && (command instanceof VnodeProtocol.Merge merge && isLossy(merge.key())
+                || command instanceof VoteProtocol.Accept accept && isLossy(accept.key()));
     if (!isLost) network.run();
+  }
+
+  private boolean isLossy(Key key) {
+    return world.now() < lossyUntilMillis.getOrDefault(key, 0L);
   }
 
   @Override

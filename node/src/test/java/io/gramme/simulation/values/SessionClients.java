@@ -4,30 +4,25 @@ import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.HybridTime;
-import io.gramme.core.causality.RenewedVersion;
 import io.gramme.core.causality.Siblings;
-import io.gramme.core.causality.Version;
 import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Durability;
-import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Lifetime;
-import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
-import io.gramme.core.patch.ChangeTime;
-import io.gramme.core.patch.Patch;
 import io.gramme.core.ring.Ring;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
+import io.gramme.replica.vnode.protocol.VoteProtocol;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
-import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
+import io.gramme.simulation.Attempt;
 import io.gramme.simulation.Clients;
 import io.gramme.simulation.DiskFaults;
-import io.gramme.simulation.KeyValue;
+import io.gramme.simulation.ForgedAccept;
 import io.gramme.simulation.Machine;
 import io.gramme.simulation.NodeProcess;
 import io.gramme.simulation.PlantedFault;
@@ -39,7 +34,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -86,6 +80,11 @@ public final class SessionClients implements Clients {
   }
 
   @Override
+  public boolean needsVotes() {
+    return true;
+  }
+
+  @Override
   public void begin() {
     endMillis = world.now() + LOGINS_MILLIS + 2 * TIMEOUT.toMillis();
     for (int i = 0; i < SESSIONS; i++) {
@@ -120,10 +119,8 @@ public final class SessionClients implements Clients {
     if (random.chance(600)) at(last + random.below(20) - 10, store -> logOut(store, session));
   }
 
-  private void at(long millis, Consumer<KeyValue> request) {
-    world.timeline.after(
-        millis,
-        () -> world.members.anyParticipant().deliver(it -> request.accept(new KeyValue(it))));
+  private void at(long millis, Consumer<Attempt> request) {
+    Attempt.after(world, millis, request);
   }
 
   private WriteIdentity repeat(HybridTime time) {
@@ -134,118 +131,49 @@ public final class SessionClients implements Clients {
     return new Login(Value.text("v" + ++puts), new Lifetime(seconds), identity);
   }
 
-  private void put(KeyValue store, SessionHistory session, Login login) {
-    WriteOptions usual = WriteOptions.defaults(TIMEOUT);
-    var options =
-        new WriteOptions(
-            usual.w(),
-            usual.pw(),
-            usual.dw(),
-            usual.nodeConfirms(),
-            usual.syncOnWrite(),
-            TIMEOUT,
-            login.lifetime(),
-            login.identity(),
-            usual.queued(),
-            usual.trace());
-    store.put(
-        session.key,
-        Context.NONE,
-        login.value(),
-        options,
+  private void put(Attempt store, SessionHistory session, Login login) {
+    var options = WriteOptions.defaults(TIMEOUT).lasting(login.lifetime()).with(login.identity());
+    store.then(
+        store.put(session.key, Context.NONE, login.value(), options),
         outcome -> {
-          if (outcome instanceof WriteOutcome.Written it) session.acknowledged(it.siblings());
+          if (outcome instanceof WriteOutcome.Written it) session.written(it.siblings());
         });
   }
 
-  private void renew(KeyValue store, SessionHistory session) {
-    long untilMillis = store.process().machine.wallMillis() + TIMEOUT.toMillis();
-    var options = WriteOptions.defaults(TIMEOUT).lasting(new Lifetime(random.any(LIFETIMES)));
-    read(
-        store,
-        session,
-        found -> {
-          Version read = found.siblings().versions().get(0);
-          if (!(read.payload() instanceof Value value) || read.expiresMillis().isEmpty()) return;
-          var time =
-              new ChangeTime(store.process().machine.wallMillis(), store.process().node.clock());
-          Value longer = new Patch.Renewal(options.lifetime()).ifDue(value, time);
-          Version derived =
-              RenewedVersion.of(read, ((Expiry.At) longer.expiry()).millis()).orElse(read);
-          Siblings renewed =
-              Siblings.of(
-                  world.has(PlantedFault.RENEWAL_TAKES_NEW_TIME)
-                      ? withNewTime(store, derived)
-                      : derived);
-          session.seen(found.siblings());
-          store
-              .process()
-              .after(
-                  random.below(40),
-                  () ->
-                      store.confirm(
-                          session.key,
-                          renewed,
-                          options,
-                          untilMillis,
-                          failure -> onRenewed(session, renewed, failure)));
-        });
-  }
-
-  private void onRenewed(SessionHistory session, Siblings renewed, Optional<Refusal> failure) {
-    world.note(session.key, () -> "the renewal " + renewed.seen() + " ends with " + failure);
-    world.count(failure.isEmpty() ? SessionEvent.RENEWALS : SessionEvent.FAILED_RENEWALS, 1);
-    if (failure.isEmpty()) session.acknowledged(renewed);
-  }
-
-  private static Version withNewTime(KeyValue store, Version it) {
-    return new Version(it.dot(), store.process().node.clock().now(), it.past(), it.payload());
-  }
-
-  private void logOut(KeyValue store, SessionHistory session) {
-    read(
-        store,
-        session,
-        found -> {
-          Siblings read = found.siblings();
-          Runnable onDone =
-              () -> {
-                world.count(
-                    read.isDeleted() ? SessionEvent.LOGOUTS_AFTER_EXPIRY : SessionEvent.LOGOUTS, 1);
-                session.loggedOut(read);
-              };
-          store.put(
-              session.key,
-              found.context(),
-              new Tombstone(),
-              WriteOptions.defaults(TIMEOUT),
-              outcome -> {
-                if (outcome instanceof WriteOutcome.Written) onDone.run();
-              });
-        });
-  }
-
-  private void read(KeyValue store, SessionHistory session, Consumer<ReadOutcome.Found> then) {
-    store.get(
-        session.key,
-        ReadOptions.defaults(TIMEOUT),
+  private void renew(Attempt store, SessionHistory session) {
+    var lifetime = new Lifetime(random.any(LIFETIMES));
+    var options = WriteOptions.defaults(TIMEOUT).lasting(lifetime);
+    store.then(
+        store.renew(session.key, ReadOptions.defaults(TIMEOUT), options),
         outcome -> {
-          if (outcome instanceof ReadOutcome.Found found) then.accept(found);
+          world.note(session.key, () -> "a renewal ends with " + outcome);
+          if (outcome instanceof ReadOutcome.Refused) world.count(SessionEvent.FAILED_RENEWALS, 1);
+          if (!(outcome instanceof ReadOutcome.Found found) || found.siblings().isDeleted()) return;
+          world.count(SessionEvent.RENEWALS, 1);
+          if (session.hasTie()) world.count(SessionEvent.RENEWALS_IN_TIES, 1);
+          session.renewed(found.siblings().versions().get(0), store.readMillis(), lifetime);
+        });
+  }
+
+  private void logOut(Attempt store, SessionHistory session) {
+    store.then(
+        store.delete(session.key, ReadOptions.defaults(TIMEOUT), WriteOptions.defaults(TIMEOUT)),
+        outcome -> {
+          Siblings read = store.read();
+          if (outcome instanceof WriteOutcome.Refused || read.isEmpty()) return;
+          world.count(
+              read.isDeleted() ? SessionEvent.LOGOUTS_AFTER_EXPIRY : SessionEvent.LOGOUTS, 1);
+          session.loggedOut(read);
         });
   }
 
   @Override
   public void serve(
       NodeProcess at, VnodeProtocol.Command command, Consumer<VnodeProtocol.Command> vnode) {
-    if (command instanceof VnodeProtocol.Merge merge && sessions.containsKey(merge.key())) {
-      Siblings before = at.machine.record(merge.key()).siblings();
-      vnode.accept(command);
-      Siblings after = at.machine.record(merge.key()).siblings();
-      if (sessions.get(merge.key()).checkMerge(before, merge.siblings(), after))
-        world.count(SessionEvent.RENEWALS_IN_TIES, 1);
-    } else {
-      vnode.accept(command);
-    }
+    vnode.accept(
+        world.has(PlantedFault.RENEWAL_TAKES_NEW_TIME) && command instanceof VoteProtocol.Accept it
+            ? new ForgedAccept(it).rankedByOwnTime()
+            : command);
   }
 
   @Override
@@ -256,7 +184,7 @@ public final class SessionClients implements Clients {
   /** All writes of the bucket are synced. */
   @Override
   public void beforeLoss(Machine machine, Loss loss) {
-    if (DiskFaults.takesSyncedWrites(loss)) sessions.values().forEach(it -> it.isExcused = true);
+    if (DiskFaults.takesSyncedWrites(loss)) sessions.values().forEach(it -> it.hasLostDisk = true);
   }
 
   @Override
@@ -267,8 +195,9 @@ public final class SessionClients implements Clients {
   @Override
   public void check() {
     world.await(MAX_REPAIR_MILLIS, "the replicas of sessions do not converge", this::isConverged);
+    // Row "a consistent write".
+    if (world.members.haveLostMajority()) return;
     for (SessionHistory session : sessions.values()) {
-      if (session.isExcused) continue;
       session.checkEnd(copiesOf(session.key).get(0), world.trueMillis() + Oracle.MAX_WRONG_MILLIS);
       world.count(SessionEvent.CHECKED_SESSIONS, 1);
     }

@@ -6,8 +6,8 @@ public enum SessionEvent {
   FAILED_RENEWALS,
   LOGOUTS,
   LOGOUTS_AFTER_EXPIRY,
-  /** Merges of two versions with equal times, of which one is a renewal. */
+  /** Renewals of a key that has two plain versions with equal times. */
   RENEWALS_IN_TIES,
-  /** Sessions during which no disk was lost, so that their end is checked. */
+  /** Sessions whose end is checked, because no majority of the disks was lost. */
   CHECKED_SESSIONS
 }

@@ -1,4 +1,4 @@
-package io.gramme.simulation.repeats;
+package io.gramme.simulation;
 
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.causality.Context;
@@ -12,7 +12,6 @@ import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
 import io.gramme.core.patch.ChangeTime;
 import io.gramme.request.consensus.ConditionalWrite;
-import io.gramme.request.consensus.StoredVersions;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.Refusal;
@@ -20,29 +19,39 @@ import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.service.data.DerivedWrites;
 import io.gramme.service.data.Renewals;
-import io.gramme.simulation.KeyValue;
-import io.gramme.simulation.NodeProcess;
-import io.gramme.simulation.PlantedFault;
-import io.gramme.simulation.World;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /** The store for one attempt at one node. It gives the product's decisions their requests. */
-final class Attempt implements DerivedWrites {
+public final class Attempt implements DerivedWrites {
 
   private final KeyValue store;
   private final World world;
-  private final StoredVersions renewals;
+  private Siblings read = Siblings.NONE;
+  private long readMillis;
 
-  /** What the read of this attempt has returned. */
-  Siblings read = Siblings.NONE;
-
-  Attempt(NodeProcess process, StoredVersions renewals) {
-    this.renewals = renewals;
+  public Attempt(NodeProcess process) {
     this.store = new KeyValue(process);
     this.world = process.world;
+  }
+
+  /** Begins an attempt at any member after a time, unless that member is down. */
+  public static void after(World world, long millis, Consumer<Attempt> request) {
+    world.timeline.after(
+        millis,
+        () -> world.members.anyParticipant().deliver(it -> request.accept(new Attempt(it))));
+  }
+
+  /** What its last read has found. */
+  public Siblings read() {
+    return read;
+  }
+
+  /** The node's time at the end of its last read. */
+  public long readMillis() {
+    return readMillis;
   }
 
   @Override
@@ -56,6 +65,7 @@ final class Attempt implements DerivedWrites {
         .thenApply(
             outcome -> {
               if (outcome instanceof ReadOutcome.Found found) read = found.siblings();
+              readMillis = nowMillis();
               return outcome;
             });
   }
@@ -101,7 +111,7 @@ final class Attempt implements DerivedWrites {
     return write(key, seen, value, options);
   }
 
-  CompletionStage<WriteOutcome> write(
+  public CompletionStage<WriteOutcome> write(
       Key key, Context seen, Payload payload, WriteOptions options) {
     return ask(callback -> store.put(key, seen, payload, options, callback));
   }
@@ -112,19 +122,30 @@ final class Attempt implements DerivedWrites {
     return ask(callback -> store.writeIf(key, write, reading, options, callback));
   }
 
-  /** Returns the expiry that the client is told; empty after a failure. */
-  CompletionStage<Optional<Long>> renew(Key key, ReadOptions reading, WriteOptions options) {
-    return new Renewals(this, renewals, () -> ChangeTime.at(nowMillis()))
-        .renew(key, reading, options)
-        .thenApply(
-            outcome ->
-                outcome instanceof ReadOutcome.Found found && !found.siblings().isDeleted()
-                    ? Optional.of(expiryOf(found.siblings()))
-                    : Optional.empty());
+  public CompletionStage<ReadOutcome> renew(Key key, ReadOptions reading, WriteOptions options) {
+    NodeProcess process = store.process();
+    return new Renewals(
+            this,
+            process.requests.stored(),
+            () -> new ChangeTime(nowMillis(), process.node.clock()))
+        .renew(key, reading, options);
   }
 
-  static long expiryOf(Siblings siblings) {
-    return siblings.firstExpiryMillis().orElse(0);
+  /** Continues after a request. The stage alone would swallow a violation. */
+  public <T> void then(CompletionStage<T> stage, Consumer<T> action) {
+    stage
+        .thenAccept(action)
+        .exceptionally(
+            failure -> {
+              world.timeline.after(
+                  0,
+                  () -> {
+                    throw failure.getCause() instanceof ViolationException violation
+                        ? violation
+                        : new IllegalStateException(failure);
+                  });
+              return null;
+            });
   }
 
   private BucketProperties propertiesOf(Key key) {
