@@ -3,6 +3,7 @@ package io.gramme.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ExpiryTest {
 
   private static final String KEYS = "/types/siblings/buckets/fading/keys/";
+  private static final String KEEP_EXPIRY = "X-Gramme-Keep-Expiry";
   private static final String HOURLY = "/types/siblings/buckets/hourly";
 
   @AutoClose private static RunningServer server;
@@ -63,6 +65,32 @@ class ExpiryTest {
     assertThat(deleted.header("X-Riak-Deleted")).isEqualTo("true");
     assertThat(deleted.header("X-Riak-Vclock")).isNotEmpty();
     assertThat(server.send("DELETE " + KEYS + "k HTTP/1.1").status()).isEqualTo(404);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {KEYS + "kept", "/buckets/fading/keys/kept"})
+  void keepsTheExpiryThatAWriteSendsBack(String key) {
+    putFor(key, "7200");
+    String expiry = get(key).header(KEEP_EXPIRY);
+    advanceHours(1);
+    for (String condition : List.of("", "\nIf-Match: *")) {
+      String seen = "\nX-Riak-Vclock: " + get(key).header("X-Riak-Vclock");
+      String kept = "\n" + KEEP_EXPIRY + ": " + expiry;
+      assertThat(put(key, seen + kept + condition).status()).isEqualTo(204);
+      assertThat(get(key).header(KEEP_EXPIRY)).isEqualTo(expiry);
+    }
+    assertThat(get(key).find("X-Gramme-Siblings").isPresent()).isEqualTo(key.startsWith(KEYS));
+    for (String invalid : List.of("soon", "0", "999999999999999"))
+      assertThat(put(key, "\n" + KEEP_EXPIRY + ": " + invalid).status()).isEqualTo(400);
+  }
+
+  @Test
+  void hasNoExpiryToKeepInBucketWithLifetimeOrBesideEndlessSibling() {
+    put(HOURLY + "/keys/sliding", "");
+    putFor(KEYS + "mixed", "600");
+    put(KEYS + "mixed", "");
+    assertThat(get(HOURLY + "/keys/sliding").find(KEEP_EXPIRY)).isEmpty();
+    assertThat(get(KEYS + "mixed").find(KEEP_EXPIRY)).isEmpty();
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.gramme.core.datatypes.Operation;
 import io.gramme.core.datatypes.OperationFormat;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.DataTypeUpdate;
+import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.Payload;
@@ -146,7 +147,8 @@ public final class MemoryStore implements KeyValue {
       Key key, Context seen, Value value, WriteOptions options) {
     lastOptions = options;
     Lifetime lifetime = options.lifetime().or(buckets.of(key.bucket()).orElseThrow().lifetime());
-    return CompletableFuture.completedFuture(write(key, seen, value.expiring(lifetime.expiry())));
+    Value stored = value.expiry() instanceof Expiry.At ? value : value.expiring(lifetime.expiry());
+    return CompletableFuture.completedFuture(write(key, seen, stored));
   }
 
   @Override

@@ -51,10 +51,10 @@ record ConsistentObject(
       "not repeated: this attempt changed nothing, and an earlier one may have been applied; read"
           + " the key\n";
 
-  DeferredResponse fetch() {
+  DeferredResponse fetch(UpdateHeaders ofRead) {
     ReadOptions options = parameters.readingByVote();
     if (parameters.problem().isPresent()) return now(parameters.problem().get());
-    return later(store.get(key, options), this::fetched);
+    return later(store.get(key, options), outcome -> ofRead.addedTo(fetched(outcome), outcome));
   }
 
   private Response fetched(ReadOutcome outcome) {
@@ -75,7 +75,7 @@ record ConsistentObject(
   DeferredResponse store(UnaryOperator<Response> toResponse) {
     WriteOptions options = parameters.writingByVote();
     if (parameters.problem().isPresent()) return now(parameters.problem().get());
-    ParsedWrite parsed = ParsedWrite.of(request, path, key, limits);
+    ParsedWrite parsed = ParsedWrite.of(request, path, key, limits, store.nowMillis());
     if (parsed instanceof ParsedWrite.Invalid invalid) return now(invalid.response());
     ConsistentConditions conditions = ConsistentConditions.of(request);
     Optional<Response> problem = conditions.problem();

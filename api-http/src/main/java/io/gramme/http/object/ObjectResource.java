@@ -56,26 +56,27 @@ public final class ObjectResource {
     Key key = new Key(path.toBucket(), name.bytes());
     Trace trace = Explanation.traceOf(request);
     Parameters parameters = new Parameters(request, properties.replicas(), limits, trace);
+    UpdateHeaders ofRead = new UpdateHeaders(properties);
     DeferredResponse deferred =
         properties.isConsistent()
-            ? deferred(new ConsistentObject(store, limits, request, path, key, parameters))
-            : deferred(request, path, key, parameters);
+            ? deferred(new ConsistentObject(store, limits, request, path, key, parameters), ofRead)
+            : deferred(request, path, key, parameters, ofRead);
     return trace.isOn() ? explained(deferred, request, trace) : deferred;
   }
 
   private DeferredResponse deferred(
-      Request request, BucketPath path, Key key, Parameters parameters) {
+      Request request, BucketPath path, Key key, Parameters parameters, UpdateHeaders ofRead) {
     return switch (request.method()) {
-      case "GET", "HEAD" -> fetch(request, path, key, parameters);
+      case "GET", "HEAD" -> fetch(request, path, key, parameters, ofRead);
       case "PUT", "POST" -> store(request, path, key, parameters, UnaryOperator.identity());
       case "DELETE" -> delete(request, key, parameters);
       default -> DeferredResponse.now(Response.notAllowed(request, METHODS));
     };
   }
 
-  private static DeferredResponse deferred(ConsistentObject object) {
+  private static DeferredResponse deferred(ConsistentObject object, UpdateHeaders ofRead) {
     return switch (object.request().method()) {
-      case "GET", "HEAD" -> object.fetch();
+      case "GET", "HEAD" -> object.fetch(ofRead);
       case "PUT", "POST" -> object.store(UnaryOperator.identity());
       case "DELETE" -> object.delete();
       default -> DeferredResponse.now(Response.notAllowed(object.request(), METHODS));
@@ -100,7 +101,7 @@ public final class ObjectResource {
     Optional<Response> problem = ConsistentConditions.of(request).problem();
     if (request.method().equals("PUT")
         && problem.isEmpty()
-        && ParsedWrite.of(request, path, new Key(path.toBucket(), name), limits)
+        && ParsedWrite.of(request, path, new Key(path.toBucket(), name), limits, store.nowMillis())
             instanceof ParsedWrite.Invalid invalid)
       problem =
           Optional.of(invalid.response()).filter(it -> it.status() != 413 && it.status() != 431);
@@ -128,11 +129,13 @@ public final class ObjectResource {
     return stored.isProblem() ? stored : stored.withStatus(201).with("Location", location);
   }
 
-  private DeferredResponse fetch(Request request, BucketPath path, Key key, Parameters parameters) {
+  private DeferredResponse fetch(
+      Request request, BucketPath path, Key key, Parameters parameters, UpdateHeaders ofRead) {
     ReadOptions options = parameters.reading();
     if (parameters.problem().isPresent()) return DeferredResponse.now(parameters.problem().get());
     return DeferredResponse.later(
-        store.get(key, options), outcome -> fetched(request, path, outcome));
+        store.get(key, options),
+        outcome -> ofRead.addedTo(fetched(request, path, outcome), outcome));
   }
 
   private Response fetched(Request request, BucketPath path, ReadOutcome outcome) {
@@ -196,7 +199,7 @@ public final class ObjectResource {
       UnaryOperator<Response> toResponse) {
     WriteOptions options = parameters.writing();
     if (parameters.problem().isPresent()) return DeferredResponse.now(parameters.problem().get());
-    ParsedWrite parsed = ParsedWrite.of(request, path, key, limits);
+    ParsedWrite parsed = ParsedWrite.of(request, path, key, limits, store.nowMillis());
     if (parsed instanceof ParsedWrite.Invalid invalid)
       return DeferredResponse.now(invalid.response());
     ParsedWrite.Valid valid = (ParsedWrite.Valid) parsed;

@@ -5,6 +5,7 @@ import io.gramme.api.limits.Limits;
 import io.gramme.core.causality.Context;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.Excerpt;
+import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.Value;
@@ -42,7 +43,7 @@ sealed interface ParsedWrite {
   record Invalid(Response response) implements ParsedWrite {}
 
   /** Parses the headers and the body of a request that stores a value. */
-  static ParsedWrite of(Request request, BucketPath path, Key key, Limits limits) {
+  static ParsedWrite of(Request request, BucketPath path, Key key, Limits limits, long nowMillis) {
     Optional<Response> typeProblem = typeProblem(request);
     if (typeProblem.isPresent()) return new Invalid(typeProblem.get());
     if (isPythonsNone(request))
@@ -52,6 +53,10 @@ sealed interface ParsedWrite {
     if (context instanceof Unreadable unreadable) return new Invalid(unreadable.response());
     Optional<Lifetime> lifetime = ExpiresInHeader.lifetime(request);
     if (lifetime.isEmpty()) return new Invalid(ExpiresInHeader.invalid(request));
+    Optional<Expiry> kept = UpdateHeaders.keptExpiry(request, nowMillis);
+    if (kept.isEmpty())
+      return new Invalid(
+          Response.text(400, UpdateHeaders.KEEP_EXPIRY + " must be that header of a read\n"));
     ObjectMetadata metadata = ObjectMetadata.of(request, path);
     if (metadata.problem().isPresent())
       return new Invalid(Response.text(400, metadata.problem().get()));
@@ -62,6 +67,7 @@ sealed interface ParsedWrite {
     Optional<String> entriesProblem = KeyRules.entriesProblem(key, value);
     if (entriesProblem.isPresent())
       return new Invalid(Response.text(413, entriesProblem.get() + "\n"));
+    if (lifetime.get().equals(Lifetime.DEFAULT)) value = value.expiring(kept.get());
     return new Valid(value, ((Known) context).context(), lifetime.get());
   }
 

@@ -194,16 +194,17 @@ public record RequestPlanner(Ring ring, BucketProperties bucket) {
 
   /** The payload that a round proposes. A value keeps a time of expiry that it has. */
   public Payload ofProposal(Payload payload, WriteOptions options) {
-    return payload instanceof Value value && value.expiry() instanceof Expiry.At
-        ? payload
-        : expiring(payload, options);
+    return expiring(payload, options);
   }
 
-  /** Sets the expiry of a value or an update. Tombstones and old counters do not expire. */
+  /**
+   * Sets the expiry of an update, and of a value that has no expiry time. Tombstones and old
+   * counters do not expire.
+   */
   private Payload expiring(Payload payload, WriteOptions options) {
     if (payload instanceof DataTypeUpdate update && bucket.dataType().isPresent())
       return update.lasting(options.lifetime().or(bucket.lifetime()));
-    return payload instanceof Value value
+    return payload instanceof Value value && !(value.expiry() instanceof Expiry.At)
         ? value.expiring(options.lifetime().or(bucket.lifetime()).expiry())
         : payload;
   }
