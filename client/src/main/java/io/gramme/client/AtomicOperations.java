@@ -5,16 +5,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.apache.hc.core5.http.Header;
 
 /**
- * The operations that need a consistent type. Each writes only after a read has shown that the
- * bucket has one.
+ * The operations that read a key and then write it. Those that return a revision need a consistent
+ * type, and write only after a read has shown that the bucket has one.
  *
  * @param <T> the type of the values
  */
 record AtomicOperations<T>(BucketOperations<T> bucket, RequestExecutor requests) {
+
+  private static final int MAX_MERGES = 3;
 
   Optional<Found<T>> create(Name key, T value, EncodedWrite write) {
     Response read = consistent(bucket.read(key));
@@ -28,28 +31,36 @@ record AtomicOperations<T>(BucketOperations<T> bucket, RequestExecutor requests)
   }
 
   T update(Name key, T initial, UnaryOperator<T> change) {
-    long begun = System.nanoTime();
-    return update(key, initial, change, bucket.read(key), begun);
+    return update(key, initial, change, read -> false);
   }
 
   /**
-   * Repeats read and conditional write until one holds. Only a write that has certainly changed
-   * nothing is followed by another, so at most one result of {@code change} is stored.
+   * Repeats read and write until one holds. Only a write that has certainly changed nothing is
+   * followed by another, so at most one result of {@code change} is stored.
    *
-   * @param first the response to the first read
-   * @param begun the start of that read, by {@link System#nanoTime}
+   * @param isPlain whether the write after a read has no condition
    */
-  T update(Name key, T initial, UnaryOperator<T> change, Response first, long begun) {
-    Response read = first;
-    long attemptBegun = begun;
+  T update(Name key, T initial, UnaryOperator<T> change, Predicate<Response> isPlain) {
+    long begun = System.nanoTime();
+    int merges = 0;
     for (int attempts = 1; ; attempts++) {
-      Found<T> found = bucket.found(consistent(read));
+      long attemptBegun = System.nanoTime();
+      Response read = bucket.read(key);
+      Found<T> found = bucket.found(read);
       T value = change.apply(found.value().orElse(initial));
-      if (bucket.putIf(Condition.unchanged(found), key, bucket.encoded(value, found.context())))
+      EncodedWrite write = bucket.encodedUpdate(value, read);
+      if (!isPlain.test(read)) {
+        if (bucket.putIf(Condition.unchanged(found), key, write)) return value;
+        pause(attempts, attemptBegun, begun);
+        continue;
+      }
+      try {
+        bucket.put(key, write, found.context());
         return value;
-      pause(attempts, attemptBegun, begun);
-      attemptBegun = System.nanoTime();
-      read = bucket.read(key);
+      } catch (TooManySiblingsException e) {
+        // The next read returns a context that covers all current siblings.
+        if (++merges == MAX_MERGES) throw e;
+      }
     }
   }
 
@@ -95,7 +106,7 @@ record AtomicOperations<T>(BucketOperations<T> bucket, RequestExecutor requests)
     return new RefusedRequestException(
         "the bucket type "
             + bucket.name().type()
-            + " is not consistent, so the operation cannot be atomic; create a type with"
-            + " gramme_consistent=true");
+            + " is not consistent, so a write has no revision; use putIfAbsent or putIfUnchanged,"
+            + " or create a type with gramme_consistent=true");
   }
 }

@@ -86,9 +86,7 @@ record BatchedWrite(Name key, PreparedRequest single) {
    * @return false if the key has failed the condition of the write, and stays
    */
   boolean check(Response response) {
-    if (response.has(Reason.CHANGED)
-        && single.headers().stream().anyMatch(it -> it.getName().equals(Condition.NOT_MODIFIED)))
-      return false;
+    if (response.hasFailedCondition() && single.isConditional()) return false;
     if (isDelete()) BucketOperations.requireAbsent(response);
     else BucketOperations.requireSuccess(response);
     return true;

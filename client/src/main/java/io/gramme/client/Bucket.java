@@ -24,8 +24,9 @@ import java.util.stream.Stream;
  *   <li>Writes without a context ("blind writes") are retried only if no node can have received the
  *       request, or if {@link Options#repeatingBlindWrites} allows it. Otherwise the {@link
  *       UnavailableException} states that the write may have succeeded: read the key, then decide.
- *   <li>In a consistent type, after an attempt with an unknown outcome, an operation succeeds or
- *       throws {@link UnavailableException}. It reports no conflict then.
+ *   <li>After an attempt with an unknown outcome, a conditional write and each operation in a
+ *       consistent type succeeds or throws {@link UnavailableException}. It reports no conflict
+ *       then.
  *   <li>Renewals are always retried. Merge patches and increments are retried only if they have
  *       certainly changed nothing.
  * </ul>
@@ -170,18 +171,16 @@ public final class Bucket<T> {
   /**
    * Writes a key that has no value.
    *
-   * <p>In a consistent type, this is atomic: of concurrent calls, at most one returns true. In
-   * other types, a node reads the key and then writes. Of two concurrent calls, both may return
-   * true. A bucket that keeps siblings then has both values, and a bucket that keeps the last write
-   * has one of them.
+   * <p>Of concurrent calls, at most one returns true. It needs a majority of the key's primaries.
+   * While a member of the ring runs 0.6.0, both hold only in a consistent type.
    *
-   * <p>The client repeats an attempt whose response is lost. If the condition then fails, it checks
-   * whether the first attempt succeeded. For this purpose, the value has the metadata {@code
+   * <p>The client repeats an attempt whose response is lost, and succeeds if the key still has the
+   * value of that attempt. For this purpose, the value has the metadata {@code
    * X-Riak-Meta-Gramme-Write}.
    *
    * @return true if the value was written; false if the key has a value, which stays unchanged
-   * @throws UnavailableException also if another client has replaced the value before the check.
-   *     The write {@link UnavailableException#mayHaveSucceeded may have succeeded} then
+   * @throws UnavailableException also if another client has written the key before a repeat. The
+   *     write {@link UnavailableException#mayHaveSucceeded may have succeeded} then
    */
   public boolean putIfAbsent(Name key, T value) {
     EncodedWrite write = operations.encoded(value, Context.NONE);
@@ -201,9 +200,7 @@ public final class Bucket<T> {
    * boolean isSaved = pages.putIfUnchanged("start", "Welcome back", opened);
    * }</pre>
    *
-   * <p>The limits of {@link #putIfAbsent(Name, Object)} apply. Unless the type is consistent, a
-   * loop around this method therefore loses concurrent increments; {@link RemoteCounter} keeps
-   * them.
+   * <p>It is atomic, and has the limits of {@link #putIfAbsent(Name, Object)}.
    *
    * @param read of this key; if it was empty, the key must still have no value
    * @return true if the value was written; false if the key has changed
@@ -270,19 +267,25 @@ public final class Bucket<T> {
    * carts.update("ann", Cart.EMPTY, cart -> cart.plus("bread"));
    * }</pre>
    *
-   * <p>The lifetime of the value starts again, as the {@link Options#expiring options} or the
-   * bucket specify.
+   * <p>It keeps the metadata, links and index entries; with {@link Codec#json(Class)} also the
+   * fields that the class lacks, and with the client's own codecs the content type. It keeps the
+   * expiry too, unless the {@link Options#expiring options} or the bucket have a lifetime, which
+   * then starts again.
    *
-   * <p>In a consistent type, this is {@link #updateAtomically(Name, Object, UnaryOperator)}. In
-   * other types, the operation does not lock the key. A concurrent update creates a sibling if the
-   * bucket keeps siblings; otherwise one of the two updates is lost. A retry sends the same bytes
-   * and context, so the change is not applied twice. Only if the server rejects the write because
-   * of too many siblings does the client read and change the value again, up to three times. The
-   * first write of a new key has no context and is retried like a blind write.
+   * <p>No other update erases the change. In a bucket without siblings, this is {@link
+   * #updateAtomically(Name, Object, UnaryOperator)}, and needs a majority of the key's primaries.
+   *
+   * <p>With siblings, the write has no condition, so it works on both sides of a split, and a
+   * concurrent update creates a sibling. If the server rejects it because of too many siblings, the
+   * client reads and changes the value again, up to three times. The first write of a new key has
+   * no context and is retried like a blind write.
    *
    * @param ifAbsent the value to change if the key has none
-   * @param change returns the new value; its exceptions are passed on
+   * @param change returns the new value. It can run several times, so it should have no side
+   *     effects. Its exceptions are passed on, and nothing is written then
    * @return the new value
+   * @throws ConflictException if other clients were faster in every attempt that began within the
+   *     {@link Timeouts#operation} timeout
    * @throws UnresolvedSiblingsException if there are siblings and the bucket has no resolver
    */
   public T update(Name key, T ifAbsent, UnaryOperator<T> change) {
@@ -295,15 +298,15 @@ public final class Bucket<T> {
   }
 
   /**
-   * Changes the value of a key in a consistent type, so that no concurrent change is lost.
+   * {@link #update(Name, Object, UnaryOperator)} with a conditional write in every bucket, also in
+   * one with siblings.
    *
    * <pre>{@code
    * int left = stock.updateAtomically("bread", 0, count -> count - 1);
    * }</pre>
    *
    * <p>The operation repeats read and conditional write, with random pauses, until the key has not
-   * changed between the two. It stores at most one result of {@code change}. The lifetime of the
-   * value starts again.
+   * changed between the two. It stores at most one result of {@code change}.
    *
    * @param initial the value to change if the key has none
    * @param change returns the new value. It can run several times, so it should have no side
@@ -311,7 +314,6 @@ public final class Bucket<T> {
    * @return the stored value
    * @throws ConflictException if other clients were faster in every attempt that began within the
    *     {@link Timeouts#operation} timeout
-   * @throws RefusedRequestException also if the type is not consistent; nothing is written
    */
   public T updateAtomically(Name key, T initial, UnaryOperator<T> change) {
     return runner.now(() -> operations.atomic().update(key, initial, change));
@@ -364,7 +366,7 @@ public final class Bucket<T> {
    * if that gains at least a tenth of the lifetime.
    *
    * @return whether the key has a value
-   * @throws UnavailableException also if too few primaries have stored the expiry
+   * @throws UnavailableException also without a majority of the key's primaries
    * @throws RefusedRequestException also without a lifetime, and in a bucket with siblings
    */
   public boolean renew(Name key) {
@@ -378,8 +380,7 @@ public final class Bucket<T> {
 
   /**
    * {@link #renew(Name)} and {@link #get(Name)} in one request. The result has the lifetime that
-   * the value really has: outside a consistent type, it stays the old one if too few replicas have
-   * stored the renewal.
+   * the value really has: outside a consistent type, it only reads if the renewal lacks a majority.
    */
   public Found<T> getAndRenew(Name key) {
     return runner.now(() -> operations.patches().getAndRenew(key));
@@ -520,9 +521,7 @@ public final class Bucket<T> {
    * index}, {@code get} and {@code delete}. After an exception, the same call continues.
    *
    * <p>The query and the conditions read a quorum of primaries, or the R of the {@link Options}. A
-   * PR there sets the primaries of the conditions. In a consistent type, and in a bucket with
-   * siblings, no later write is lost. With last-write-wins, a write that the check misses is lost
-   * only if it is more than 15 seconds older than the delete.
+   * PR there sets the primaries of the conditions. No later write is lost.
    *
    * @return the number of confirmed deletes, without the keys that have changed
    * @throws IncompleteBatchException if some keys have failed; later results then stay too

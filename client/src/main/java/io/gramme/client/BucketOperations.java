@@ -22,7 +22,6 @@ import org.apache.hc.core5.http.message.BasicHeader;
  */
 final class BucketOperations<T> {
 
-  private static final int MAX_MERGES = 3;
   private static final List<Header> SIBLINGS_AS_PARTS =
       List.of(new BasicHeader("Accept", "multipart/mixed, */*;q=0.9"));
 
@@ -202,9 +201,9 @@ final class BucketOperations<T> {
     List<Header> headers = headers(value, condition.headers());
     headers.add(new BasicHeader(WriteTag.HEADER, tag.text()));
     Response response = send("PUT", key, readingAndWriting(), headers, value.body(), true);
-    boolean hasFailed = response.status() == HttpStatus.SC_PRECONDITION_FAILED;
-    // An ordinary read also returns a write that lacks its quorum. A node brings the key to its
-    // quorum before it returns 412 to a repeat.
+    boolean hasFailed = response.hasFailedCondition();
+    // An ordinary read also returns a write that has failed, so it is evidence only after a 412.
+    // A repeat gets one only while a member runs 0.6.0, and after the key has reached its quorum.
     if (response.isRepeated() && response.status() / 100 != 2)
       return Optional.of(
           evidence(key, read -> (hasFailed || read.isConsistent()) && tag.isOn(read, value)));
@@ -218,7 +217,7 @@ final class BucketOperations<T> {
     Response response =
         send(
             "DELETE", key, readingAndWriting(), condition.headers(), PreparedRequest.NO_BODY, true);
-    if (response.status() != HttpStatus.SC_PRECONDITION_FAILED) requireAbsent(response);
+    if (!response.hasFailedCondition()) requireAbsent(response);
     else if (!response.isRepeated()) return false;
     else if (response.isConsistent()) throw unknown();
     else evidence(key, read -> EncodedValues.of(read).values().isEmpty());
@@ -248,22 +247,9 @@ final class BucketOperations<T> {
         "the last attempt changed nothing, and the outcome of an earlier one is unknown", true);
   }
 
+  /** A plain write where siblings keep a concurrent one, because it needs no majority. */
   T update(Name key, T ifAbsent, UnaryOperator<T> change) {
-    long begun = System.nanoTime();
-    for (int merges = 1; ; merges++) {
-      Response read = read(key);
-      if (read.isConsistent()) return atomic().update(key, ifAbsent, change, read, begun);
-      Found<T> found = found(read);
-      T value = change.apply(found.value().orElse(ifAbsent));
-      try {
-        put(key, encoded(value, found.context()), found.context());
-        return value;
-      } catch (TooManySiblingsException e) {
-        // The server has not stored the write, so the change can be applied again. The next read
-        // returns a context that covers all current siblings.
-        if (merges == MAX_MERGES) throw e;
-      }
-    }
+    return atomic().update(key, ifAbsent, change, Response::keepsSiblings);
   }
 
   AtomicOperations<T> atomic() {
@@ -335,16 +321,32 @@ final class BucketOperations<T> {
    * @throws TooLargeException if it exceeds the client's limit
    */
   EncodedWrite encoded(T value, Context seen) {
+    return new EncodedWrite(
+        body(value, List.of()), IndexHeaders.of(indexing.entries(value, seen)), List.of());
+  }
+
+  /** Like {@link #encoded}, with everything of a read that the value does not represent. */
+  EncodedWrite encodedUpdate(T value, Response read) {
+    EncodedValues stored = EncodedValues.of(read);
+    return new EncodedWrite(
+        body(value, stored.values()),
+        IndexHeaders.of(indexing.entries(value, stored.context())),
+        new KeptHeaders(codec, options).of(read));
+  }
+
+  private byte[] body(T value, List<byte[]> updated) {
     byte[] body;
     try {
       body = codec.encode(value);
+      if (codec instanceof JsonCodec<T> json)
+        for (byte[] stored : updated) body = json.keepingUnknown(stored, body);
     } catch (IOException | RuntimeException e) {
       throw new UnreadableValueException("the codec cannot encode the value", e);
     }
     if (body.length > limits.valueBytes())
       throw new TooLargeException(
           "a value has %d bytes; the limit is %d".formatted(body.length, limits.valueBytes()));
-    return new EncodedWrite(body, IndexHeaders.of(indexing.entries(value, seen)));
+    return body;
   }
 
   private T decoded(byte[] bytes) {
@@ -362,6 +364,9 @@ final class BucketOperations<T> {
   /** The headers of a value, and others. */
   private List<Header> headers(EncodedWrite value, List<Header> others) {
     List<Header> headers = new ArrayList<>(valueHeaders);
+    for (Header kept : value.keptHeaders())
+      headers.removeIf(it -> it.getName().equalsIgnoreCase(kept.getName()));
+    headers.addAll(value.keptHeaders());
     headers.addAll(value.indexHeaders());
     headers.addAll(others);
     return headers;

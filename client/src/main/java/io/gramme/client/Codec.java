@@ -40,8 +40,9 @@ public interface Codec<T> {
 
   /**
    * JSON for a class or record. Fields may have the types of {@code java.time}, which become ISO
-   * 8601 texts, and {@link java.util.Optional}. A read ignores fields that the class lacks, so a
-   * write of that value drops them.
+   * 8601 texts, and {@link java.util.Optional}. A read ignores fields that the class lacks. {@link
+   * Bucket#update(Name, Object, java.util.function.UnaryOperator)} keeps them, and a {@code put}
+   * replaces the whole document.
    */
   static <T> Codec<T> json(Class<T> type) {
     return JsonCodec.of(type);

@@ -1,8 +1,8 @@
 package io.gramme.client;
 
 /**
- * Another client has changed a key of a consistent type since the read. The operation has changed
- * nothing: read the key again.
+ * Another client has changed a key since the read. The operation has changed nothing: read the key
+ * again.
  */
 public final class ConflictException extends GrammeException {
 

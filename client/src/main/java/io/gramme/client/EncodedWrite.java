@@ -8,5 +8,6 @@ import org.apache.hc.core5.http.Header;
  *
  * @param body the bytes from the codec
  * @param indexHeaders the index entries
+ * @param keptHeaders see {@link KeptHeaders}; empty unless the write is that of an update
  */
-record EncodedWrite(byte[] body, List<Header> indexHeaders) {}
+record EncodedWrite(byte[] body, List<Header> indexHeaders, List<Header> keptHeaders) {}

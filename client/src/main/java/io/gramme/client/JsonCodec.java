@@ -2,13 +2,18 @@ package io.gramme.client;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
@@ -49,6 +54,13 @@ record JsonCodec<T>(ObjectMapper mapper, JavaType type) implements Codec<T> {
 
   private static final ObjectMapper STANDARD = standard();
 
+  /** Reads and writes documents without the settings of a program, and with exact numbers. */
+  private static final ObjectMapper TREES =
+      JsonMapper.builder()
+          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+          .build();
+
   /** The codec with the client's own mapper. */
   static <T> JsonCodec<T> of(Type type) {
     return new JsonCodec<>(STANDARD, STANDARD.constructType(type));
@@ -86,6 +98,48 @@ record JsonCodec<T>(ObjectMapper mapper, JavaType type) implements Codec<T> {
     T value = mapper.readValue(bytes, type);
     if (value == null) throw new IOException("JSON null instead of a value of " + type);
     return value;
+  }
+
+  /**
+   * Adds to an encoded value what the class lacks of the document that it replaces. The result
+   * always decodes to that value: if a kept field would change it, as an alias can, none is kept.
+   */
+  byte[] keepingUnknown(byte[] stored, byte[] encoded) throws IOException {
+    JsonNode document = tree(stored);
+    JsonNode before = known(stored);
+    if (document.equals(before)) return encoded;
+    for (boolean addsDefaults : List.of(false, true)) {
+      byte[] merged = bytes(new JsonChange(addsDefaults).apply(document, before, tree(encoded)));
+      if (hasSameValue(merged, encoded)) return merged;
+    }
+    return encoded;
+  }
+
+  private boolean hasSameValue(byte[] one, byte[] other) {
+    try {
+      return known(one).equals(known(other));
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** What the class has of a document. */
+  private JsonNode known(byte[] document) throws IOException {
+    return tree(encode(decode(document)));
+  }
+
+  private JsonNode tree(byte[] document) throws IOException {
+    try (JsonParser parser = mapper.getFactory().createParser(document)) {
+      return TREES.readTree(parser);
+    }
+  }
+
+  private byte[] bytes(JsonNode document) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (JsonGenerator generator = mapper.getFactory().createGenerator(bytes)) {
+      TREES.writeTree(generator, document);
+    }
+    return bytes.toByteArray();
   }
 
   /** A program's mapper can have a binary format. Jackson also detects UTF-16 and UTF-32. */

@@ -25,7 +25,7 @@ record PatchOperations<T>(BucketOperations<T> bucket, Limits limits, Options opt
   private static final Header INCREMENT =
       new BasicHeader("Content-Type", "application/vnd.gramme.increment");
 
-  /** The warning of a renewal that lacks its quorum. Its response has the value all the same. */
+  /** The warning with which a node of 0.6.0 returns a renewal that lacks its quorum. */
   private static final String NOT_EXTENDED = "the TTL may not be extended";
 
   boolean renew(Name key) {
@@ -36,8 +36,11 @@ record PatchOperations<T>(BucketOperations<T> bucket, Limits limits, Options opt
     return hasValue(response);
   }
 
+  /** A renewal needs a majority of the primaries, but a session must stay readable without one. */
   Found<T> getAndRenew(Name key) {
-    return bucket.found(send(key, List.of(), PreparedRequest.NO_BODY, true));
+    Response renewed =
+        bucket.send(key, request(key, List.of(), PreparedRequest.NO_BODY, true).asOptional());
+    return renewed.lacksReplicas() ? bucket.get(key) : bucket.found(renewed);
   }
 
   /**
@@ -85,8 +88,13 @@ record PatchOperations<T>(BucketOperations<T> bucket, Limits limits, Options opt
     throw response.problem();
   }
 
-  /** A request without a body is a renewal. */
   private Response send(Name key, List<Header> ofBody, byte[] body, boolean returnsValue) {
+    return bucket.send(key, request(key, ofBody, body, returnsValue));
+  }
+
+  /** A request without a body is a renewal. */
+  private PreparedRequest request(
+      Name key, List<Header> ofBody, byte[] body, boolean returnsValue) {
     List<Header> headers = new ArrayList<>(ofBody);
     options.saying().forEach((name, text) -> headers.add(new BasicHeader(name, text)));
     SortedMap<String, String> parameters = new TreeMap<>(options.reading());
@@ -94,9 +102,7 @@ record PatchOperations<T>(BucketOperations<T> bucket, Limits limits, Options opt
     if (returnsValue) parameters.put("returnbody", "true");
     String path = bucket.path(key, BucketOperations.query(parameters));
     boolean isRenewal = body.length == 0;
-    return bucket.send(
-        key,
-        new PreparedRequest(
-            PreparedRequest.PATCH, path, headers, body, limits.answerBytes(), isRenewal));
+    return new PreparedRequest(
+        PreparedRequest.PATCH, path, headers, body, limits.answerBytes(), isRenewal);
   }
 }

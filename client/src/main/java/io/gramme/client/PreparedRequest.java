@@ -20,6 +20,8 @@ import org.apache.hc.core5.http.message.BasicHeader;
  * @param identity time and name of a write; empty unless it {@link #needsIdentity}, and before the
  *     first attempt
  * @param waitNanos the time for which a node may wait for news; it extends all timeouts
+ * @param isOptional whether the caller has another way, so that a response which {@linkplain
+ *     Response#lacksReplicas lacks replicas} ends the attempts
  */
 record PreparedRequest(
     String method,
@@ -30,7 +32,8 @@ record PreparedRequest(
     boolean isRepeatable,
     boolean isRead,
     Optional<WriteIdentity> identity,
-    long waitNanos) {
+    long waitNanos,
+    boolean isOptional) {
 
   static final String PATCH = "PATCH";
   static final byte[] NO_BODY = {};
@@ -54,7 +57,8 @@ record PreparedRequest(
         isRepeatable,
         method.equals("GET"),
         Optional.empty(),
-        0);
+        0,
+        false);
   }
 
   /** A GET request. */
@@ -72,14 +76,24 @@ record PreparedRequest(
         isRepeatable,
         isRead,
         Optional.of(other),
-        waitNanos);
+        waitNanos,
+        isOptional);
   }
 
   PreparedRequest with(Header header) {
     List<Header> more = new ArrayList<>(headers);
     more.add(header);
     return new PreparedRequest(
-        method, path, more, body, maxAnswerBytes, isRepeatable, isRead, identity, waitNanos);
+        method,
+        path,
+        more,
+        body,
+        maxAnswerBytes,
+        isRepeatable,
+        isRead,
+        identity,
+        waitNanos,
+        isOptional);
   }
 
   /** A read that waits at the node for up to this time. */
@@ -93,7 +107,8 @@ record PreparedRequest(
         isRepeatable,
         isRead,
         identity,
-        wait.toNanos());
+        wait.toNanos(),
+        isOptional);
   }
 
   /** The rest of the wait, some time after the first attempt has begun. */
@@ -140,9 +155,32 @@ record PreparedRequest(
     return !isRepeatable || headers.contains(Condition.ABSENT);
   }
 
+  /** Whether this is a write with a {@link Condition}. */
+  boolean isConditional() {
+    if (isRead) return false;
+    for (Header header : headers)
+      if (header.equals(Condition.ABSENT) || header.getName().equals(Condition.NOT_MODIFIED))
+        return true;
+    return false;
+  }
+
+  PreparedRequest asOptional() {
+    return new PreparedRequest(
+        method,
+        path,
+        headers,
+        body,
+        maxAnswerBytes,
+        isRepeatable,
+        isRead,
+        identity,
+        waitNanos,
+        true);
+  }
+
   /** This request as one that only reads, whatever its method. */
   PreparedRequest asRead() {
     return new PreparedRequest(
-        method, path, headers, body, maxAnswerBytes, true, true, identity, waitNanos);
+        method, path, headers, body, maxAnswerBytes, true, true, identity, waitNanos, isOptional);
   }
 }

@@ -66,7 +66,8 @@ final class RequestExecutor {
   /**
    * Sends a request for a key.
    *
-   * @return a response with any status except 408, 500, and 502 or higher
+   * @return a response with any status except 408, 500, and 502 or higher; for an optional request
+   *     also 503
    * @throws GrammeException if there is none
    */
   Response send(KeyLocation location, PreparedRequest prepared) {
@@ -80,11 +81,12 @@ final class RequestExecutor {
     return new Operation(prepared, routeTo(location, prepared), isHedged);
   }
 
-  /** The writes of a consistent key go to its first primary, so that they cause no duels. */
+  /** A write that needs a vote goes to the first primary, to which other nodes would forward it. */
   private Route routeTo(KeyLocation location, PreparedRequest prepared) {
     boolean isClientDriven = settings.coordination() == Coordination.CLIENT_DRIVEN;
     RingView view = isClientDriven ? ring.view() : RingView.UNKNOWN;
-    return !prepared.isRead() && consistentTypes.contains(location.type())
+    return prepared.isConditional()
+            || !prepared.isRead() && consistentTypes.contains(location.type())
         ? route(view.preferenceListOf(location), 1, prepared)
         : route(view.membersFor(location), view.replicas(), prepared);
   }
@@ -217,7 +219,7 @@ final class RequestExecutor {
       boolean isUnperformed =
           first.isRejectedRepeat() || WriteIdentity.requiredMicros(first).isPresent();
       if (isUnperformed && !isUncertain) return run();
-      mayBeLogged = !first.isConsistent() && first.isOverloaded();
+      mayBeLogged = !first.isConsistent() && leavesLogEntry(first);
       try {
         Response response = retried(Outcome.of("the node of the batch", first));
         return isUncertain ? response.repeated() : response;
@@ -309,7 +311,9 @@ final class RequestExecutor {
         Optional<String> epoch = response.header(RingRefresher.EPOCH_HEADER);
         if (epoch.isPresent()) ring.onEpoch(node, epoch.get());
         response.header(LATE_HEADER).ifPresent(RequestExecutor.this::onLate);
-        return Outcome.of(node, response);
+        return prepared.isOptional() && response.lacksReplicas()
+            ? new Outcome.Answered(response)
+            : Outcome.of(node, response);
       } catch (IOException e) {
         if (!deadline.isCancelled()) suspects.failed(node, System.nanoTime());
         return Outcome.of(node, e);
@@ -335,8 +339,7 @@ final class RequestExecutor {
       if (date.isPresent()) clock.onResponse(date.get(), System.nanoTime() - sentNanos);
       if (prepared.isRead()) return response;
       isUncertain |= response.isRepeated();
-      // A replica whose store fails reports an overload, but its log may contain the write.
-      mayBeLogged = !response.isConsistent() && (mayBeLogged || response.isOverloaded());
+      mayBeLogged = !response.isConsistent() && (mayBeLogged || leavesLogEntry(response));
       if (response.isRejectedRepeat() && prepared.isRepeat() && !isUncertain) {
         prepared = prepared.with(WriteIdentity.first(clock.next()));
         return exchange(node, Deadline.in(timeout()));
@@ -347,6 +350,14 @@ final class RequestExecutor {
       clock.onWrittenAt(required.getAsLong());
       prepared = prepared.with(prepared.identity().orElseThrow().correctedTo(required.getAsLong()));
       return exchange(node, Deadline.in(timeout()));
+    }
+
+    /**
+     * A replica whose store fails rejects a write, but its log may contain it. A conditional write
+     * counts no other overload, because its repeat could not report a failed condition.
+     */
+    private boolean leavesLogEntry(Response response) {
+      return prepared.isConditional() ? response.has(Reason.DISK_ERROR) : response.isOverloaded();
     }
 
     /** Pauses before the next attempt, or throws the failure of the operation. */

@@ -52,6 +52,28 @@ record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated
     return head.containsHeader("x-gramme-consistent");
   }
 
+  /**
+   * Whether this read shows that the bucket keeps siblings. A node of 0.6.0 shows it only for a key
+   * that has some.
+   */
+  boolean keepsSiblings() {
+    return head.containsHeader("x-gramme-siblings") || status == HttpStatus.SC_MULTIPLE_CHOICES;
+  }
+
+  /** Whether the key fails a condition. A context with an impossible time has the same status. */
+  boolean hasFailedCondition() {
+    return has(Reason.CHANGED) || has(Reason.EXISTS);
+  }
+
+  /**
+   * Whether a request for an ordinary bucket has not reached enough replicas. Only the text tells a
+   * missing majority from a node that starts or stops.
+   */
+  boolean lacksReplicas() {
+    if (status != HttpStatus.SC_SERVICE_UNAVAILABLE || isConsistent()) return false;
+    return !isRefusal() || text().contains("no majority");
+  }
+
   /** The revision of the value in a consistent type; 0 if the response has none. */
   long revision() {
     Optional<String> text = header("x-gramme-revision");

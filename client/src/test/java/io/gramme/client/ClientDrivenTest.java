@@ -9,6 +9,8 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The targets of requests when the client knows the ring. */
 class ClientDrivenTest {
@@ -54,11 +56,14 @@ class ClientDrivenTest {
     }
   }
 
-  @Test
-  void sendsConsistentWritesToFirstRunningPrimary() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void sendsConsistentAndConditionalWritesToFirstRunningPrimary(boolean isConsistent) {
     FakeNode[] owners = {ann, bob, cat, ann};
     seed.setRing(ring(1, 3, owners));
-    for (FakeNode each : owners) each.answering(FakeNode.DONE.with("X-Gramme-Consistent", "true"));
+    for (FakeNode each : owners)
+      each.answering(
+          isConsistent ? FakeNode.DONE.with("X-Gramme-Consistent", "true") : FakeNode.DONE);
     bob.close();
     try (GrammeClient client = client()) {
       client.refreshRing().join();
@@ -67,7 +72,8 @@ class ClientDrivenTest {
       for (int i = 0; i < 40; i++) {
         KeyLocation location = new KeyLocation("strict", Name.of("locks"), Name.of("k" + i));
         FakeNode owner = owners[location.partition(owners.length)];
-        locks.put("k" + i, "value " + i);
+        if (isConsistent) locks.put("k" + i, "value " + i);
+        else locks.putIfAbsent("k" + i, "value " + i);
         assertThat((owner == bob ? cat : owner).asked)
             .extracting(FakeNode.Asked::body)
             .contains("value " + i);

@@ -93,8 +93,8 @@ class ConsistentTypeTest {
 
   @Test
   void beginsAnewWhenRepeatAfterOverloadedPortIsRejected() {
-    script(BUSY_PORT, NOT_REPEATED, FAILED);
-    assertThat(names.putIfAbsent("k", "a")).isFalse();
+    script(BUSY_PORT, NOT_REPEATED, written(7));
+    names.put("k", "a");
     assertThat(attempts).containsExactly("first", "repeat", "first");
   }
 
@@ -134,10 +134,9 @@ class ConsistentTypeTest {
 
   @Test
   void writesNothingWhenTypeIsNotConsistent() {
-    script(FakeNode.NOT_FOUND, FakeNode.NOT_FOUND, Answer.of(200, "a"));
+    script(FakeNode.NOT_FOUND, Answer.of(200, "a"));
     List<ThrowingCallable> operations =
         List.of(
-            () -> names.updateAtomically("k", "", text -> "x"),
             () -> names.createAtomically("k", "x"),
             () -> names.replaceAtomically("k", "x", names.get("k")));
     for (ThrowingCallable each : operations)

@@ -256,7 +256,7 @@ class GrammeClientTest {
   @Test
   void updateReadsAgainAfterTooManySiblings() {
     ann.answering(
-        Answer.of(200, "1").with("X-Riak-Vclock", "c1"),
+        Answer.of(200, "1").with("X-Riak-Vclock", "c1").with("X-Gramme-Siblings", "true"),
         Answer.error(409, "too_many_siblings"),
         Answer.of(200, "5").with("X-Riak-Vclock", "c5"),
         FakeNode.DONE);

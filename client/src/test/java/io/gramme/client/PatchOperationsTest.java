@@ -63,6 +63,17 @@ class PatchOperationsTest {
     assertThat(bucket.getAndRenew("k").value()).isPresent();
   }
 
+  @Test
+  void onlyReadsWhenRenewalLacksMajority() {
+    Answer starting = Answer.error(503, "not_ready");
+    Answer minority =
+        Answer.of(503, "not ready: no majority of the key's replicas votes")
+            .with("X-Gramme-Reason", "not_ready");
+    ann.answering(starting, minority, Answer.of(200, "ann"));
+    assertThat(bucket.getAndRenew("k").value()).contains("ann");
+    assertThat(ann.asked).extracting(Asked::method).containsExactly("PATCH", "PATCH", "GET");
+  }
+
   /** A consistent type would reject a request that is marked as a repeat. */
   @Test
   void repeatsRenewalAfterUnknownOutcomeWithoutIdentity() {

@@ -15,7 +15,6 @@ import io.gramme.client.Found;
 import io.gramme.client.GrammeClient;
 import io.gramme.client.Name;
 import io.gramme.client.Options;
-import io.gramme.client.RefusedRequestException;
 import io.gramme.client.Timeouts;
 import io.gramme.http.RawConnection;
 import io.gramme.http.RawResponse;
@@ -34,6 +33,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A consistent type of a whole node, at both ports and through the Java client. */
 @Tag("cluster")
@@ -221,9 +222,11 @@ class ConsistentTypeTest {
     keys.send(keys.toPut("overwritten", "b"));
   }
 
-  @Test
-  void storesEveryConcurrentUpdateOnce() {
-    Bucket<Integer> stock = bucket(Codec.json(Integer.class));
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void storesEveryConcurrentUpdateOnce(boolean isConsistent) {
+    Codec<Integer> codec = Codec.json(Integer.class);
+    Bucket<Integer> stock = isConsistent ? bucket(codec) : client.bucket("stock", codec);
     List<CompletableFuture<Integer>> updates =
         IntStream.rangeClosed(1, 16)
             .mapToObj(
@@ -234,8 +237,21 @@ class ConsistentTypeTest {
             .toList();
     assertThat(updates.stream().map(CompletableFuture::join).sorted().toList())
         .isEqualTo(IntStream.rangeClosed(1, 16).boxed().toList());
-    assertThatExceptionOfType(RefusedRequestException.class)
-        .isThrownBy(() -> client.bucket("b", Codec.text()).updateAtomically("k", "", it -> it));
+  }
+
+  /** The remaining seconds are rounded up, so they would move the expiry with each update. */
+  @ParameterizedTest
+  @ValueSource(strings = {"consistent", "default", "siblings"})
+  void updateKeepsTheExpiry(String type) {
+    Bucket<String> visits =
+        type.equals("consistent")
+            ? bucket(Codec.text())
+            : client.bucket(BucketName.of("visits").inType(type), Codec.text());
+    visits.with(Options.DEFAULTS.expiring(Duration.ofSeconds(600))).put("ann", "first");
+    long endNanos = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+    while (visits.get("ann").secondsLeft() == 600 && System.nanoTime() < endNanos)
+      visits.update("ann", "", any -> "later");
+    assertThat(visits.get("ann").secondsLeft()).isBetween(570L, 599L);
   }
 
   @Test
