@@ -94,7 +94,7 @@ Exit codes
   1  failed or rejected; for status, there is a problem
   2  a wrong option, or a missing file or program
   3  a node does not respond, so a write may have been applied
-  4  a write to a consistent type has changed nothing: retry it
+  4  a conditional or consistent write has changed nothing: retry it
 [start]
 Usage: scripts/gramme start [OPTION...] [-Dsetting=value...]
 

@@ -30,8 +30,8 @@ final class Sessions {
     return Retry.thrice(
         () -> {
           String id = UUID.randomUUID().toString();
-          if (sessions.putIfAbsent(id, new Session(user, "en"))) return id;
-          throw new IllegalStateException("the random id exists");
+          sessions.put(id, new Session(user, "en"));
+          return id;
         });
   }
 

@@ -58,13 +58,6 @@ class WarningsTest {
   }
 
   @Test
-  void warnsOfConditionInOrdinaryType() {
-    assertThat(errors("put --if-none-match --expires-in 300 locks/report h1"))
-        .contains("not atomic in the type default");
-    assertThat(out).isEqualTo("Stored locks/report.\n");
-  }
-
-  @Test
   void warnsWhenRenewalMakesLeasePermanent() throws Exception {
     String put = "put --type names --revision locks/report h1 ";
     assertThat(errors(put + "--if-none-match --expires-in 300")).isEmpty();

@@ -44,7 +44,7 @@ const SENTENCES = {
   needs_upgrade: 'Not all members have a version with this function.',
   timed_out: 'The replicas did not respond in time. Try again.',
   overloaded: 'The node is overloaded. Try again.',
-  not_ready: 'The node is not ready. Try again, or use another member.',
+  not_ready: 'The node is not ready, or reaches too few replicas. Try again, or use another.',
   index_building: 'Members are still building their indexes. Try again when they are done.',
   400: 'The node rejected the request as invalid.',
   401: 'The node does not accept your user and secret. Reload the console.',
@@ -122,8 +122,8 @@ export function explained({ status, error, reason = '' }, permission) {
 }
 
 /** Whether a change that has failed in this way may have taken effect. @param {Failure} failure */
-export function isUnconfirmed({ status }) {
-  return status === 0 || status >= 500;
+export function isUnconfirmed({ status, reason }) {
+  return status === 0 || (status >= 500 && reason !== 'not_ready');
 }
 
 /** The failure of a change, which says so if the change may have taken effect. @param {unknown} failure @param {string} advice */

@@ -123,7 +123,8 @@ public final class KeyCommands {
     counts.addAll(WRITE_COUNTS);
     return Action.of(
             "del",
-            "Deletes a key: the versions of --context, or else all that a read returns.",
+            "Deletes a key. To keep a value that another client has written since your read, add"
+                + " --if-match. With siblings, --context deletes only those that get has read.",
             "del tour/greeting",
             List.of(KEY),
             KeyCommands::remove,
@@ -244,7 +245,7 @@ public final class KeyCommands {
     if (response.isDone()) losses.warnings(contentType).forEach(session.console()::errorLine);
     return printsRevision && response.isDone()
         ? Revisions.only(response)
-        : new WriteResult(objectPath, response).described("Stored");
+        : new WriteResult(objectPath, response, Revisions.hasCondition(parsed)).described("Stored");
   }
 
   /** Returns the content type of a value without {@code --content-type}. */
@@ -262,7 +263,8 @@ public final class KeyCommands {
     request = withContext(Revisions.withCondition(request, parsed), parsed);
     ObjectResponse response = change(session, parsed, request);
     if (response.status() == 404) return notFound(response, objectPath);
-    return new WriteResult(objectPath, response).described("Deleted");
+    return new WriteResult(objectPath, response, Revisions.hasCondition(parsed))
+        .described("Deleted");
   }
 
   static ObjectResponse change(NodeSession session, ParsedArguments parsed, ObjectRequest request)
@@ -270,7 +272,6 @@ public final class KeyCommands {
     try {
       ObjectResponse response = exchange(session, parsed, request);
       if (response.isDone() || response.isNotFound()) warnOfTypeAsBucket(session, parsed);
-      Revisions.warning(response, parsed).ifPresent(session.console()::errorLine);
       return response;
     } catch (NodeUnreachableException e) {
       throw WriteResult.withoutResponse(e);

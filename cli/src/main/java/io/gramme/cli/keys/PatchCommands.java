@@ -22,6 +22,8 @@ public final class PatchCommands {
 
   private static final Option PRINT = Option.flag("--print", "Print the value, as get does.");
   private static final String NUMBER = "number";
+
+  /** A node of 0.6.0 returns a renewal without its quorum as a success with this warning. */
   private static final String NOT_EXTENDED = "the TTL may not be extended";
 
   private PatchCommands() {}
@@ -77,10 +79,17 @@ public final class PatchCommands {
     return new Option(KeyCommands.EXPIRES_IN.name(), "SECONDS", summary);
   }
 
-  /** With {@code --print}, the value is the result, also if the renewal lacks its quorum. */
+  /** With {@code --print}, the value is the result, also if the renewal lacks its majority. */
   private static NodeResponse extend(NodeSession session, ParsedArguments parsed)
       throws NodeUnreachableException {
     ObjectResponse response = send(session, parsed, request(parsed));
+    if (parsed.has(PRINT.name())
+        && response.status() == HttpStatus.SC_SERVICE_UNAVAILABLE
+        && !response.isConsistent()) {
+      session.console().errorLine(NOT_EXTENDED + ": " + response.text().strip());
+      String path = KeyCommands.objectPath(parsed).keyPath() + KeyCommands.query(parsed, "");
+      response = session.exchange(ObjectRequest.of("GET", path));
+    }
     boolean lacksQuorum = response.warnings().stream().anyMatch(it -> it.startsWith(NOT_EXTENDED));
     return lacksQuorum && !parsed.has(PRINT.name())
         ? NodeResponse.text(
@@ -158,6 +167,6 @@ public final class PatchCommands {
     ObjectPath key = KeyCommands.objectPath(parsed);
     return response.status() == HttpStatus.SC_NOT_FOUND
         ? KeyCommands.notFound(response, key)
-        : new WriteResult(key, response).failure();
+        : new WriteResult(key, response, Revisions.hasCondition(parsed)).failure();
   }
 }

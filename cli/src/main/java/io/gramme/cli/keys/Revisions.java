@@ -49,14 +49,8 @@ final class Revisions {
       throw new IllegalArgumentException("--revision needs a consistent type; name it with --type");
   }
 
-  /** Returns a warning if a condition has held in an ordinary type, where that proves little. */
-  static Optional<String> warning(ObjectResponse write, ParsedArguments parsed) {
-    boolean hasCondition = parsed.has(IF_MATCH.name()) || parsed.has(IF_NONE_MATCH.name());
-    if (!hasCondition || !write.isDone() || write.isConsistent()) return Optional.empty();
-    return Optional.of(
-        ("The condition is not atomic in the type %s: two simultaneous writes can both succeed."
-                + " For a lock or a lease, name a consistent type with --type.")
-            .formatted(KeyCommands.typeOf(parsed)));
+  static boolean hasCondition(ParsedArguments parsed) {
+    return parsed.has(IF_MATCH.name()) || parsed.has(IF_NONE_MATCH.name());
   }
 
   /** Returns a result that has only the revision of a response. */

@@ -10,10 +10,10 @@ import io.gramme.documents.ErrorReason;
 import org.apache.hc.core5.http.HttpStatus;
 
 /**
- * The result of a write or delete. In a consistent type, it states whether the key has changed. The
- * commands never repeat a write, because it could take effect twice.
+ * The result of a write or delete. With a condition, and in a consistent type, it states whether
+ * the key has changed. The commands never repeat a write, because it could take effect twice.
  */
-record WriteResult(ObjectPath key, ObjectResponse response) {
+record WriteResult(ObjectPath key, ObjectResponse response, boolean hasCondition) {
 
   private static final String UNKNOWN =
       "The outcome is unknown: read the key before you retry the command.";
@@ -34,9 +34,9 @@ record WriteResult(ObjectPath key, ObjectResponse response) {
 
   /** The result of a response that is no success. */
   NodeResponse failure() {
-    if (response.isConsistent() && response.status() == HttpStatus.SC_PRECONDITION_FAILED)
+    if (isConflict())
       return NodeResponse.text(response.status(), conflict()).with("outcome", "conflict");
-    if (response.isConsistent() && response.header("retry-after").isPresent())
+    if (isUnchanged())
       return NodeResponse.text(NodeResponse.UNCHANGED, reason() + " Nothing was changed.")
           .with("outcome", "unchanged");
     return isUnknown()
@@ -51,10 +51,22 @@ record WriteResult(ObjectPath key, ObjectResponse response) {
     return NodeResponse.of(document.put("done", verb + " " + key + revision + "."));
   }
 
+  private boolean isConflict() {
+    return response.status() == HttpStatus.SC_PRECONDITION_FAILED
+        && (response.isConsistent() || hasCondition && response.reason() != ErrorReason.OTHER);
+  }
+
+  private boolean isUnchanged() {
+    if (response.isConsistent()) return response.header("retry-after").isPresent();
+    return hasCondition
+        && (response.reason() == ErrorReason.NOT_READY
+            || response.reason() == ErrorReason.OVERLOADED);
+  }
+
   /** A proxy can fail after the node has received the write. */
   private boolean isUnknown() {
     return response.status() == HttpStatus.SC_SERVICE_UNAVAILABLE
-        ? response.isConsistent()
+        ? response.isConsistent() || hasCondition
         : response.status() == HttpStatus.SC_BAD_GATEWAY
             || response.status() == HttpStatus.SC_GATEWAY_TIMEOUT;
   }
@@ -67,7 +79,7 @@ record WriteResult(ObjectPath key, ObjectResponse response) {
   }
 
   private String reason() {
-    return response.isConsistent()
+    return response.isConsistent() || response.status() == HttpStatus.SC_SERVICE_UNAVAILABLE
         ? response.text().strip() + "."
         : "A proxy has responded with " + response.status() + ".";
   }

@@ -28,8 +28,8 @@ public record NodeResponse(int status, JsonNode tree, String text, ErrorReason r
   public static final int UNCHANGED = HttpStatus.SC_TOO_EARLY;
 
   /**
-   * The exit codes: done, refused or not found, usage error, no answer from a node, and a write to
-   * a consistent type that may be repeated.
+   * The exit codes: done, refused or not found, usage error, no answer from a node, and a write
+   * with a condition or to a consistent type that may be repeated.
    */
   public enum Exit {
     DONE(0),

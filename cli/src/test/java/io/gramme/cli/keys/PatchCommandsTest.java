@@ -4,6 +4,7 @@ import static io.gramme.cli.CommandRunner.response;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.cli.CommandRunner;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PatchCommandsTest {
@@ -27,6 +28,28 @@ class PatchCommandsTest {
     runner.nodes.respond(
         KEY, response(204, "", "x-gramme-warning", "the TTL may not be extended: w"));
     assertThat(runner.run("renew", "b/k")).isEqualTo(3);
+  }
+
+  @Test
+  void renewStillPrintsTheValueWithoutMajority() {
+    runner.nodes.respond(KEY + "?returnbody=true", response(503, "no majority"));
+    runner.nodes.respond(KEY.replace("PATCH", "GET"), response(200, "ann"));
+    assertThat(runner.run("renew", "b/k", "--print")).isZero();
+    assertThat(runner.out()).isEqualTo("ann");
+    assertThat(runner.err()).contains("the TTL may not be extended: no majority");
+  }
+
+  @Test
+  void conditionInOrdinaryBucketStatesTheOutcome() {
+    Map.of("not_ready", 4, "outcome_unknown", 3)
+        .forEach(
+            (reason, exit) -> {
+              runner.nodes.respond(
+                  KEY.replace("PATCH", "DELETE"), response(503, reason, "x-gramme-reason", reason));
+              assertThat(runner.run("del", "b/k", "--if-match", "a")).isEqualTo(exit);
+            });
+    assertThat(runner.err())
+        .contains("not_ready. Nothing was changed.", "outcome_unknown. The outcome is unknown");
   }
 
   @Test
