@@ -10,7 +10,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 
 /**
- * A number in a consistent key, as one node serves it. A key without a value counts as 0.
+ * A number in a key, as one node serves it. A key without a value counts as 0.
  *
  * @param path the path of the key
  */

@@ -12,13 +12,13 @@ import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 
 /**
- * Lets the connections of a scenario add to one consistent key by compare-and-set, and shows how
- * evenly they succeed.
+ * Lets the connections of a scenario add to one key by compare-and-set, and shows how evenly they
+ * succeed.
  *
  * <p>Exit codes: 0 for success, 1 if the count is wrong, if a client never succeeded or if a
  * scenario could not run, 2 for invalid arguments.
  */
-@Command(name = "contention-bench", description = "Adds to one consistent key from many clients.")
+@Command(name = "contention-bench", description = "Adds to one key from many clients.")
 public final class ContentionBench extends ScenarioCommand {
 
   private final HttpClient http =
@@ -31,8 +31,8 @@ public final class ContentionBench extends ScenarioCommand {
   @Override
   int run(Scenarios scenarios) throws IOException, InterruptedException {
     List<Scenario> measured = measured(scenarios);
-    if (!measured.stream().allMatch(it -> it.isConsistent() && it.protocol() == Protocol.HTTP))
-      throw new IllegalArgumentException("--contend needs consistent = true and the protocol http");
+    if (!measured.stream().allMatch(it -> it.protocol() == Protocol.HTTP))
+      throw new IllegalArgumentException("--contend needs the protocol http");
     Preparation preparation = preparation(nodes());
     warmUp(
         scenarios,

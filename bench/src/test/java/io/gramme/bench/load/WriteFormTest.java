@@ -27,6 +27,14 @@ class WriteFormTest {
     assertThat(shipped.one("get-session").bucketPath()).isEqualTo(renewals.bucketPath());
   }
 
+  @Test
+  void conditionalWritesReplaceKeysThatWereStoredWithoutCondition() {
+    Scenario writes = shipped.one("put-conditional");
+    assertThat(request(writes)).startsWith("PUT /buckets/").contains("If-Match: *\r\n");
+    assertThat(request(writes.loading(1))).doesNotContain("If-Match");
+    assertThat(writes.loading(1).bucketPath()).isEqualTo(writes.bucketPath());
+  }
+
   /** A patch that changes nothing would need no write. */
   @Test
   void mergePatchesDifferAndHaveTheLengthOfTheValue() {
