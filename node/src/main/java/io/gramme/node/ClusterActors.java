@@ -148,8 +148,9 @@ final class ClusterActors {
             settings.bootstrap().probeEvery(),
             RunningClock.OF_PROCESS,
             dependencies.view()::isNewRing,
+            dependencies.view()::writesFormat6,
             new PeerMonitorListener(
-                dependencies.view(), guardian, gossip, dependencies.restart())));
+                dependencies.view(), shared.format(), guardian, gossip, dependencies.restart())));
   }
 
   private boolean isJournalFull() {

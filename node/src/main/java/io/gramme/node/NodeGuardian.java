@@ -149,6 +149,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   private final Dependencies dependencies;
   private final NetworkFaults faults;
   private final CatalogProgress catalogs;
+  private final FormatSwitch format;
   private final Fences fences = Fences.rejectingRecords();
   private final ActorRef<Coordinators.Command> coordinators;
   private final ActorRef<CatalogKeeper.Command> buckets;
@@ -188,6 +189,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
         new CatalogProgress(
             dependencies.view(), new PartialJournal(settings.dataDirectory()), blocking);
     SharedParts shared = SharedParts.of(dependencies);
+    format = shared.format();
     var data = new DataActors(dependencies, shared);
     var background = new AdmissionActors(dependencies, shared.node());
     var cluster = new ClusterActors(dependencies, shared, faults, blocking, context.getSelf());
@@ -236,6 +238,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
             repair.transfers(vnodes, comparisons, enroller, ring, admission), Transfers.PATH);
     startBlocking(DamageWatch.create(damageWatch(dependencies)), "damage-watch");
     startBlocking(cluster.syncMarkWriter(), "sync-marks");
+    startBlocking(format.checks(), "format-switch");
     dependencies
         .started()
         .complete(
@@ -329,6 +332,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     others.remove(dependencies.self().id());
     dependencies.view().time().onOtherMembers(others);
     dependencies.view().publishRing(message.ring());
+    format.check();
     if (message.ring().isSettled()) dependencies.stats().failingKeys().onRingSettled();
     tellCatalogs(new CatalogKeeper.RingKnown(Set.copyOf(others)));
     for (RingRecipient each : RingRecipient.values()) inputOf(each).accept(message.ring());

@@ -12,6 +12,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 /** Passes the reports of the {@link PeerMonitor} on to the rest of the node. */
 record PeerMonitorListener(
     NodeView view,
+    FormatSwitch format,
     ActorRef<NodeGuardian.Command> guardian,
     ActorRef<RingGossip.Command> gossip,
     Runnable restart)
@@ -30,6 +31,8 @@ record PeerMonitorListener(
   @Override
   public void answersChanged(SortedMap<NodeId, ProbeAnswer> answers) {
     view.publishProbeAnswers(answers);
+    // Before the node is ready, so that no condition of a new ring is weak.
+    format.check();
     gossip.tell(new RingGossip.PeersAnswered(answers.values()));
   }
 

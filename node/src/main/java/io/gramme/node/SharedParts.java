@@ -1,19 +1,18 @@
 package io.gramme.node;
 
-import io.gramme.core.causality.HybridTime;
 import io.gramme.repair.antientropy.LateRecords;
 import io.gramme.replica.vnode.ThisNode;
 import io.gramme.replica.vnode.VerifiedReplicas;
 import io.gramme.replica.vnode.Voters;
 import io.gramme.service.NodeView;
 import io.gramme.storage.DataDirectory;
-import java.util.Optional;
 
 /** The objects that actors of several groups use. Each start of the actors creates them once. */
 record SharedParts(
     ThisNode node,
     VerifiedReplicas verified,
     VotingGate votingGate,
+    FormatSwitch format,
     Voters voters,
     LateRecords lateRecords) {
 
@@ -29,18 +28,16 @@ record SharedParts(
             dependencies.randomness(),
             dependencies.stats());
     var votingGate = new VotingGate(view, System::nanoTime);
+    var format =
+        new FormatSwitch(directory, view, dependencies.settings().repair().tombstones().grace());
     return new SharedParts(
         node,
         directory.repairs().pending().isEmpty()
             ? VerifiedReplicas.allVerified()
             : VerifiedReplicas.noneVerified(),
         votingGate,
-        new Voters(
-            node.id(),
-            directory.permit(),
-            Voters.Limits.DEFAULT,
-            votingGate,
-            () -> Optional.of(HybridTime.ZERO).filter(any -> view.writesFormat6())),
+        format,
+        new Voters(node.id(), directory.permit(), Voters.Limits.DEFAULT, votingGate, format),
         new LateRecords(view::catalog));
   }
 }

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * The state that a node only reports, in its status and its metrics. No request for data depends on
- * it. Each part is published by its owner. All threads can read it.
+ * The state that a node only reports, in its status and its metrics. No request for data reads it.
+ * Each part is published by its owner. All threads can read it.
  */
 public final class NodeReports {
 
@@ -56,7 +56,7 @@ public final class NodeReports {
     withoutVote = Optional.of(Set.copyOf(partitions));
   }
 
-  /** The partitions in which this node does not vote yet; empty without a consistent type. */
+  /** The partitions in which this node does not vote yet; empty until it has a ring. */
   public Optional<Set<Integer>> withoutVote() {
     return withoutVote;
   }

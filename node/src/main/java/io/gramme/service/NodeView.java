@@ -3,6 +3,7 @@ package io.gramme.service;
 import io.gramme.cluster.access.AccessCatalog;
 import io.gramme.cluster.access.SecurityLevels;
 import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.cluster.liveness.FormatVersions;
 import io.gramme.cluster.liveness.Lateness;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.liveness.ProbeAnswer;
@@ -60,6 +61,8 @@ public final class NodeView {
   private volatile boolean isRestarting;
   private volatile boolean arePortsOpen;
   private volatile boolean isNewRing;
+  private volatile boolean hasBeenBlank;
+  private volatile boolean writesFormat6;
   private volatile AntiEntropyView antiEntropy = AntiEntropyView.NONE;
   private volatile Supplier<HintsView> hints = () -> HintsView.NONE;
 
@@ -84,6 +87,7 @@ public final class NodeView {
   }
 
   public void publishState(RingState now) {
+    if (now.isBlank()) hasBeenBlank = true;
     state = now;
   }
 
@@ -138,9 +142,25 @@ public final class NodeView {
     return probeAnswers;
   }
 
-  /** Whether this node may store and send what version 0.6.0 cannot read. */
+  /** The data directory has stored format 6. */
+  public void publishFormat6() {
+    writesFormat6 = true;
+  }
+
+  /** Whether this node may store and send what version 0.6.0 cannot read. It stays true. */
   public boolean writesFormat6() {
-    return membersLacking(Feature.FORMAT_6).isEmpty();
+    return writesFormat6;
+  }
+
+  /**
+   * What this node announces. After an upgrade, it offers format 6 only when all its replicas vote.
+   * Conditions would otherwise fail between the switch and the end of the enrolments.
+   */
+  public FormatVersions formats() {
+    if (writesFormat6) return FormatVersions.OURS.inLatestFormat();
+    return hasBeenBlank || reports.withoutVote().filter(Set::isEmpty).isPresent()
+        ? FormatVersions.OURS
+        : FormatVersions.OURS.without(Feature.FORMAT_6);
   }
 
   /**

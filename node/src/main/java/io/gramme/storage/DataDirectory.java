@@ -243,6 +243,15 @@ public final class DataDirectory implements AutoCloseable {
     return state.directoryId();
   }
 
+  public DiskFormat format() {
+    return state.identity().format();
+  }
+
+  /** Stores a later format, synced. After an exception, the directory can have either one. */
+  public void store(DiskFormat format) throws IOException {
+    state.store(format);
+  }
+
   /** The number of this start, which is higher than all earlier ones. */
   public int startCount() {
     return state.identity().startCount();

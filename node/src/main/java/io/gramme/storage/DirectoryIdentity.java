@@ -1,5 +1,6 @@
 package io.gramme.storage;
 
+import io.gramme.core.causality.HybridTime;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.NodeId;
 import io.gramme.storage.engine.DirectoryRefusedException;
@@ -32,16 +33,10 @@ public record DirectoryIdentity(
     long incarnation,
     boolean clean,
     boolean suspect,
-    BootId boot) {
+    BootId boot,
+    DiskFormat format) {
 
-  /**
-   * The disk format that this version writes. A version rejects a later format than its own,
-   * because it would delete its records as damaged.
-   */
-  public static final int FORMAT = 5;
-
-  /** Each format contains all earlier ones, so a directory needs no migration. */
-  private static final int FIRST_FORMAT = 1;
+  private static final String HORIZON = "horizon";
 
   public DirectoryIdentity {
     if (startCount < 1) throw new IllegalArgumentException("start count " + startCount);
@@ -49,25 +44,34 @@ public record DirectoryIdentity(
   }
 
   DirectoryIdentity closedCleanly(long incarnation) {
-    return new DirectoryIdentity(node, directory, startCount, incarnation, true, suspect, boot);
+    return new DirectoryIdentity(
+        node, directory, startCount, incarnation, true, suspect, boot, format);
   }
 
   public DirectoryIdentity foundSuspect(long incarnation) {
-    return new DirectoryIdentity(node, directory, startCount, incarnation, clean, true, boot);
+    return new DirectoryIdentity(
+        node, directory, startCount, incarnation, clean, true, boot, format);
   }
 
   DirectoryIdentity withoutSuspicion(long incarnation) {
-    return new DirectoryIdentity(node, directory, startCount, incarnation, clean, false, boot);
+    return new DirectoryIdentity(
+        node, directory, startCount, incarnation, clean, false, boot, format);
   }
 
   DirectoryIdentity withIncarnation(long incarnation) {
-    return new DirectoryIdentity(node, directory, startCount, incarnation, clean, suspect, boot);
+    return new DirectoryIdentity(
+        node, directory, startCount, incarnation, clean, suspect, boot, format);
+  }
+
+  DirectoryIdentity withFormat(DiskFormat other) {
+    return new DirectoryIdentity(
+        node, directory, startCount, incarnation, clean, suspect, boot, other);
   }
 
   public void writeTo(DurableFile file) throws IOException {
     String body =
         "format="
-            + FORMAT
+            + format.number()
             + "\nnode="
             + node
             + "\ndirectory="
@@ -82,6 +86,7 @@ public record DirectoryIdentity(
             + suspect
             + "\nboot="
             + boot
+            + (format.isLatest() ? "\n" + HORIZON + "=" + format.firstHorizon().packed() : "")
             + "\n";
     file.replace(body + "checksum=" + checksum(body) + "\n");
   }
@@ -96,15 +101,15 @@ public record DirectoryIdentity(
     try {
       Map<String, String> fields = fields(text);
       int format = Integer.parseInt(field(fields, "format"));
-      if (format < FIRST_FORMAT || format > FORMAT)
+      if (format < DiskFormat.FIRST || format > DiskFormat.LATEST)
         throw new DirectoryRefusedException(
             file.path().toAbsolutePath().getParent()
                 + " has the disk format "
                 + format
                 + "; this version supports only formats "
-                + FIRST_FORMAT
+                + DiskFormat.FIRST
                 + " to "
-                + FORMAT
+                + DiskFormat.LATEST
                 + ". Use the version that wrote it.");
       String body = text.substring(0, Math.max(0, text.indexOf("checksum=")));
       if (!checksum(body).equals(field(fields, "checksum")))
@@ -116,7 +121,9 @@ public record DirectoryIdentity(
           HexFormat.fromHexDigitsToLong(field(fields, "incarnation")),
           Boolean.parseBoolean(field(fields, "clean")),
           Boolean.parseBoolean(field(fields, "suspect")),
-          new BootId(fields.getOrDefault("boot", BootId.UNKNOWN.value())));
+          new BootId(fields.getOrDefault("boot", BootId.UNKNOWN.value())),
+          DiskFormat.continuing(
+              format, new HybridTime(Long.parseLong(fields.getOrDefault(HORIZON, "0")))));
     } catch (IllegalArgumentException | MalformedBytesException e) {
       throw new DirectoryRefusedException(
           file.path()

@@ -94,7 +94,8 @@ final class DirectoryState implements DamageReporter {
             ofNode.map(DirectoryIdentity::incarnation).orElseGet(newId::getAsLong),
             false,
             past == Database.Past.SUSPECT,
-            start.boot());
+            start.boot(),
+            before.map(DirectoryIdentity::format).orElse(DiskFormat.SHARED));
     this.files = new DirectoryFiles(root, identity, identity.startCount(), randomness);
     this.syncMarks = new SyncMarks(root, directoryId(), identity.startCount());
     Optional<Loss> loss = previous.loss(database);
@@ -253,6 +254,12 @@ final class DirectoryState implements DamageReporter {
   void onOpened() throws IOException {
     synchronized (files) {
       if (identity().suspect()) files.rewrite(it -> it.withoutSuspicion(incarnation()));
+    }
+  }
+
+  void store(DiskFormat format) throws IOException {
+    synchronized (files) {
+      files.rewrite(it -> it.withFormat(format));
     }
   }
 

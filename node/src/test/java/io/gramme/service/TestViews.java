@@ -14,6 +14,13 @@ public final class TestViews {
   private TestViews() {}
 
   public static NodeView create() {
+    NodeView view = beforeFormat6();
+    view.publishFormat6();
+    return view;
+  }
+
+  /** The view of a node whose ring can still have members of version 0.6.0. */
+  public static NodeView beforeFormat6() {
     var sources =
         new SteadyClock.Sources(
             System::currentTimeMillis, System::currentTimeMillis, OptionalLong::empty, List::of);

@@ -97,7 +97,8 @@ public record Scratch(Path path) implements AutoCloseable {
             clean.incarnation(),
             false,
             false,
-            clean.boot())
+            clean.boot(),
+            clean.format())
         .writeTo(file);
   }
 

@@ -9,6 +9,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.storage.BootId;
 import io.gramme.storage.DirectoryIdentity;
 import io.gramme.storage.DirectoryLock;
+import io.gramme.storage.DiskFormat;
 import io.gramme.storage.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +25,8 @@ class DirectoryCheckTest {
 
   @BeforeEach
   void giveDirectoryToAnn() throws IOException {
-    new DirectoryIdentity(new NodeId("ann"), 1, 1, 1, true, false, new BootId("boot"))
+    new DirectoryIdentity(
+            new NodeId("ann"), 1, 1, 1, true, false, new BootId("boot"), DiskFormat.SHARED)
         .writeTo(new DurableFile(root.resolve("identity")));
   }
 

@@ -1,5 +1,6 @@
 package io.gramme.cluster.liveness;
 
+import com.google.common.collect.Sets;
 import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.documents.NodeSelf;
@@ -24,7 +25,7 @@ public record FormatVersions(int wire, Set<String> features) {
   /** A node of 0.6.0 reports a lower format until its ring uses certain features, and reads all. */
   private static final int FIRST_FORMAT = 1;
 
-  private static final int FORMAT = 5;
+  private static final int FORMAT = 6;
 
   /** The oldest version of a peer. */
   private static final String LAST_RELEASE = "0.6.0";
@@ -61,8 +62,8 @@ public record FormatVersions(int wire, Set<String> features) {
           "single_indexes",
           "sorted_sets");
 
-  /** The formats of this version. */
-  public static final FormatVersions OURS = new FormatVersions(FORMAT, ourFeatures());
+  /** The formats of this version in a ring that the last release can share. */
+  public static final FormatVersions OURS = new FormatVersions(FORMAT - 1, ourFeatures());
 
   private static final String WIRE = "wire";
   private static final String DISK = "disk";
@@ -102,6 +103,19 @@ public record FormatVersions(int wire, Set<String> features) {
     return numbers;
   }
 
+  /** These formats after the switch to format 6. The last release rejects such a peer. */
+  public FormatVersions inLatestFormat() {
+    return new FormatVersions(FORMAT, features);
+  }
+
+  public boolean isLatest() {
+    return wire == FORMAT;
+  }
+
+  public FormatVersions without(Feature feature) {
+    return new FormatVersions(wire, Sets.difference(features, Set.of(feature.text())));
+  }
+
   /** {@link NodeSelf#tls} reports TLS. */
   private static Set<String> ourFeatures() {
     Set<String> names = new HashSet<>(CHECKED_BY_LAST_RELEASE);
@@ -113,12 +127,17 @@ public record FormatVersions(int wire, Set<String> features) {
    * The reason to reject a peer with these formats; empty if there is none.
    *
    * @param version of its program. Version 0.5.0 has the formats and features of 0.6.0
+   * @param writesFormat6 whether the node that asks does
    */
-  public Optional<String> refusal(NodeId peer, String version) {
+  public Optional<String> refusal(NodeId peer, String version, boolean writesFormat6) {
     if (wire < FIRST_FORMAT || wire > FORMAT)
       return Optional.of(
           "node %s has wire format %d, but this version supports only formats %d to %d: upgrade the older node"
               .formatted(peer, wire, FIRST_FORMAT, FORMAT));
+    if (writesFormat6 && version.startsWith("0.6."))
+      return Optional.of(
+          "node %s has version %s, which cannot read format %d of this ring: upgrade it to 0.7.0 or later"
+              .formatted(peer, version, FORMAT));
     if (!BEFORE_LAST_RELEASE.matcher(version).matches()) return Optional.empty();
     return Optional.of(
         "node %s has version %s, but this node needs peers of %s or later: stop all nodes, upgrade them, and start them with --no-wait"

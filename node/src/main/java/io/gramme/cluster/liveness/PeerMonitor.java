@@ -103,6 +103,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command> {
       Duration probeEvery,
       RunningClock clock,
       BooleanSupplier isNewRing,
+      BooleanSupplier writesFormat6,
       Listener listener) {}
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerMonitor.class);
@@ -368,6 +369,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command> {
 
   /** Publishes the peers and this node's answer if they have changed. */
   private void publish() {
+    if (dependencies.writesFormat6().getAsBoolean()) update(peerTable.inFormat6());
     Function<PeerAddresses.Entry, ClusterReport> reports = cluster.reports();
     peerTable = peerTable.after(reports, now());
     Peers now = suspicions.mark(peerTable.peers(reports, now()), now());
@@ -407,6 +409,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command> {
   }
 
   private void update(PeerTable next) {
+    if (next == peerTable) return;
     for (String message : peerTable.newRefusals(next)) LOG.warn("{}", message);
     boolean isChanged = !next.lastAnswers().equals(peerTable.lastAnswers());
     peerTable = next;

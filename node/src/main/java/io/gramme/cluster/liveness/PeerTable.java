@@ -21,12 +21,16 @@ import java.util.stream.Collectors;
  * @param endpoints the nodes to probe and their HTTP addresses
  * @param addresses the addresses of their actors
  * @param lastAnswers the last answer of each
+ * @param writesFormat6 whether this node does
  */
 record PeerTable(
-    PeerEndpoints endpoints, PeerAddresses addresses, SortedMap<NodeId, ProbeAnswer> lastAnswers) {
+    PeerEndpoints endpoints,
+    PeerAddresses addresses,
+    SortedMap<NodeId, ProbeAnswer> lastAnswers,
+    boolean writesFormat6) {
 
   static final PeerTable NONE =
-      new PeerTable(PeerEndpoints.NONE, PeerAddresses.NONE, Collections.emptySortedMap());
+      new PeerTable(PeerEndpoints.NONE, PeerAddresses.NONE, Collections.emptySortedMap(), false);
 
   private static final int MAX_CONCURRENT_PROBES = 8;
 
@@ -50,12 +54,23 @@ record PeerTable(
     SortedMap<NodeId, ProbeAnswer> known = new TreeMap<>(lastAnswers);
     known.keySet().removeIf(isProbed.negate());
     return new PeerTable(
-            changed, addresses.only(isProbed), Collections.unmodifiableSortedMap(known))
+            changed,
+            addresses.only(isProbed),
+            Collections.unmodifiableSortedMap(known),
+            writesFormat6)
         .withoutRejected();
   }
 
+  /** Rejects the nodes that cannot read format 6. */
+  PeerTable inFormat6() {
+    return writesFormat6
+        ? this
+        : new PeerTable(endpoints, addresses, lastAnswers, true).withoutRejected();
+  }
+
   private PeerTable withoutRejected() {
-    return new PeerTable(endpoints, addresses.only(id -> !isRejected(id)), lastAnswers);
+    return new PeerTable(
+        endpoints, addresses.only(id -> !isRejected(id)), lastAnswers, writesFormat6);
   }
 
   /**
@@ -76,7 +91,8 @@ record PeerTable(
         refusal(answer).isPresent()
             ? addresses.only(id -> !id.equals(probed.node()))
             : addresses.answered(answer, pathsOf(answer), nowMillis);
-    return new PeerTable(endpoints, updatedAddresses, withLast(probed.node(), answer));
+    return new PeerTable(
+        endpoints, updatedAddresses, withLast(probed.node(), answer), writesFormat6);
   }
 
   private boolean isOfAnotherRing(ProbeAnswer answer) {
@@ -102,7 +118,8 @@ record PeerTable(
   PeerTable reported(NodeStart reported, String address) {
     if (endpoints.of(reported.id()).isEmpty() || isRejected(reported.id())) return this;
     RingPaths paths = RingPaths.of(endpoints.identity());
-    return new PeerTable(endpoints, addresses.reported(reported, address, paths), lastAnswers);
+    return new PeerTable(
+        endpoints, addresses.reported(reported, address, paths), lastAnswers, writesFormat6);
   }
 
   private boolean isRejected(NodeId id) {
@@ -110,7 +127,7 @@ record PeerTable(
   }
 
   private Optional<String> refusal(ProbeAnswer answer) {
-    return answer.refusal(endpoints.identity());
+    return answer.refusal(endpoints.identity(), writesFormat6);
   }
 
   /** The answers of participants of the ring that are not rejected. */
@@ -125,12 +142,14 @@ record PeerTable(
 
   /** The reasons why {@code later} rejects nodes, unless this table has them too. */
   List<String> newRefusals(PeerTable later) {
-    boolean hasSameRing = endpoints.identity().equals(later.endpoints.identity());
+    boolean hasSameRules =
+        endpoints.identity().equals(later.endpoints.identity())
+            && writesFormat6 == later.writesFormat6;
     List<String> reasons = new ArrayList<>();
     later.lastAnswers.forEach(
         (id, answer) -> {
           Optional<ProbeAnswer> before = Optional.ofNullable(lastAnswers.get(id));
-          if (hasSameRing && before.filter(answer::equals).isPresent()) return;
+          if (hasSameRules && before.filter(answer::equals).isPresent()) return;
           Optional<String> reason = later.refusal(answer);
           if (!reason.equals(before.flatMap(this::refusal))) reason.ifPresent(reasons::add);
         });
@@ -165,7 +184,10 @@ record PeerTable(
   PeerTable missed(Set<NodeId> probed, Set<NodeId> silent) {
     boolean isIsolated = (probed.size() - silent.size()) * MIN_ANSWERING_DIVISOR < probed.size();
     return new PeerTable(
-        endpoints, isIsolated ? addresses : addresses.missed(silent), withoutOtherRings(silent));
+        endpoints,
+        isIsolated ? addresses : addresses.missed(silent),
+        withoutOtherRings(silent),
+        writesFormat6);
   }
 
   /** The status must not name a node of another ring that has stopped. */
@@ -183,7 +205,7 @@ record PeerTable(
    */
   PeerTable after(Function<PeerAddresses.Entry, ClusterReport> reports, long nowMillis) {
     PeerAddresses next = addresses.after(reports, nowMillis);
-    return next == addresses ? this : new PeerTable(endpoints, next, lastAnswers);
+    return next == addresses ? this : new PeerTable(endpoints, next, lastAnswers, writesFormat6);
   }
 
   /**

@@ -80,13 +80,14 @@ public record ProbeAnswer(
    * or it belongs to another ring and uses the address of a former peer.
    *
    * @param ofAsker the ring of the node that asks
+   * @param writesFormat6 whether that node does
    */
-  public Optional<String> refusal(RingIdentity ofAsker) {
+  public Optional<String> refusal(RingIdentity ofAsker, boolean writesFormat6) {
     return ofAsker.excludes(ring)
         ? Optional.of(
             "a node %s%s%s (ring %s instead of %s)%s"
                 .formatted(id, OF_ANOTHER_RING, http, ring, ofAsker, ring.remedyBeside(ofAsker)))
-        : formats.refusal(id, version);
+        : formats.refusal(id, version, writesFormat6);
   }
 
   /**

@@ -36,7 +36,7 @@ record IdentityProposal(NodeDescriptor self, PeerEndpoints ring, long turns) {
 
   private boolean isFounder(ProbeAnswer answer) {
     return ring.participants().containsKey(answer.id())
-        && answer.refusal(ring.identity()).isEmpty()
+        && answer.refusal(ring.identity(), false).isEmpty()
         && answer.ring().equals(ring.identity())
         && answer.ringEpoch() == ring.epoch();
   }

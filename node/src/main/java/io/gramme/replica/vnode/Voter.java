@@ -27,11 +27,9 @@ import io.gramme.storage.records.ContinuityPermit;
 import io.gramme.storage.records.Store;
 import io.gramme.storage.records.VoterEntry;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * The votes of one replica of a partition, without an actor or a clock.
@@ -51,7 +49,7 @@ public final class Voter {
   private final Store store;
   private final ContinuityPermit permit;
   private final BooleanSupplier mayVote;
-  private final Supplier<Optional<HybridTime>> firstHorizon;
+  private final FirstHorizon firstHorizon;
   private final Promises promises;
   private final Registration registration;
 
@@ -66,7 +64,7 @@ public final class Voter {
       ContinuityPermit permit,
       Voters.Limits limits,
       BooleanSupplier mayVote,
-      Supplier<Optional<HybridTime>> firstHorizon) {
+      FirstHorizon firstHorizon) {
     this.mayVote = mayVote;
     this.firstHorizon = firstHorizon;
     this.self = self;
@@ -103,7 +101,7 @@ public final class Voter {
    * first horizon covers them. Any thread can call it after {@link #promiseTombstone}.
    */
   void raiseHorizon(HybridTime time, WriteListener listener) {
-    if (firstHorizon.get().isEmpty()) listener.stored();
+    if (firstHorizon.coverConfirmation()) listener.stored();
     else registration.cover(new Floor(0, time), listener);
   }
 
@@ -214,13 +212,13 @@ public final class Voter {
     return HybridTime.latest(registration.horizon(), firstHorizon.get().orElse(HybridTime.ZERO));
   }
 
-  /** The coordinator has learned a moment earlier that all members read format 6. */
+  /** The coordinator can have learned first that all members read format 6. */
   private boolean lacksFormat(VoteCommand command) {
     boolean isOfCondition =
         command instanceof Prepare it
             ? it.isOfCondition()
             : !((Accept) command).policy().isConsistent();
-    return isOfCondition && firstHorizon.get().isEmpty();
+    return isOfCondition && !firstHorizon.follow();
   }
 
   private boolean isVoting() {

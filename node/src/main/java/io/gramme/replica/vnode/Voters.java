@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /**
  * The {@link Voter} of each partition of a node, and what other actors can read of them. A voter
@@ -47,7 +46,7 @@ public final class Voters {
   private final ContinuityPermit permit;
   private final Limits limits;
   private final BooleanSupplier mayVote;
-  private final Supplier<Optional<HybridTime>> firstHorizon;
+  private final FirstHorizon firstHorizon;
   private final ConcurrentMap<Integer, Voter> voters = new ConcurrentHashMap<>();
 
   /** The voters of a disk that is known to be no old copy, and has always had format 6. */
@@ -57,15 +56,13 @@ public final class Voters {
 
   /**
    * @param mayVote false while the node is starting, and its disk may turn out to be an old copy
-   * @param firstHorizon a time that no tombstone exceeds which the node has confirmed for reaping
-   *     before it wrote format 6; empty until it does
    */
   public Voters(
       NodeId self,
       ContinuityPermit permit,
       Limits limits,
       BooleanSupplier mayVote,
-      Supplier<Optional<HybridTime>> firstHorizon) {
+      FirstHorizon firstHorizon) {
     this.mayVote = mayVote;
     this.firstHorizon = firstHorizon;
     this.self = self;

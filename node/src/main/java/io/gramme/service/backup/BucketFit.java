@@ -16,7 +16,8 @@ import java.util.Optional;
  *
  * @param isConditional whether a consensus round writes the record
  */
-record BucketFit(RecordBatch.Item item, BucketProperties bucket, boolean isConditional) {
+record BucketFit(
+    RecordBatch.Item item, BucketProperties bucket, boolean isConditional, boolean writesFormat6) {
 
   /** Whether an item is a counter under an ordinary key. */
   private static boolean isOldCounter(RecordBatch.Item item) {
@@ -32,6 +33,10 @@ record BucketFit(RecordBatch.Item item, BucketProperties bucket, boolean isCondi
     if (isOldCounter(item) && item.siblings().hasExpiringState())
       return theType("has no counters that expire");
     List<Version> versions = item.siblings().versions();
+    if (!writesFormat6 && versions.stream().anyMatch(each -> !each.lineage().isNone()))
+      return Optional.of(
+          "the records need format 6, which this ring does not use yet: upgrade all its members to"
+              + " 0.7.0 or later, then continue");
     if (!bucket.isConsistent())
       return isConditional || versions.stream().anyMatch(BucketFit::hasBallot)
           ? theType("is not consistent, but that of the records is")

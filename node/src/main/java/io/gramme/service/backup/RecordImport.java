@@ -73,7 +73,8 @@ public record RecordImport(
                 "there is no bucket type "
                     + item.key().bucket().type()
                     + " in this ring: create it with its old properties, then continue"));
-      Optional<String> problem = new BucketFit(item, bucket.get(), batch.isConditional()).problem();
+      Optional<String> problem =
+          new BucketFit(item, bucket.get(), batch.isConditional(), view.writesFormat6()).problem();
       if (problem.isPresent())
         return CompletableFuture.completedStage(AdminResult.refused(problem.get()));
       records.add(new PendingRecord(item, ring.get(), bucket.get(), terms.isSynced()));

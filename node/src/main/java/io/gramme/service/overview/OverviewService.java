@@ -159,8 +159,8 @@ public final class OverviewService implements Overview {
   }
 
   /**
-   * Asks all members in which partitions they do not vote on consistent keys. The result omits
-   * members that do not respond in time, or that have no consistent type yet.
+   * Asks all members in which partitions they do not vote. The result omits members that do not
+   * respond in time, or that do not know it yet.
    */
   public CompletionStage<Map<NodeId, Set<Integer>>> withoutVote() {
     Map<NodeId, Set<Integer>> all = new ConcurrentHashMap<>();

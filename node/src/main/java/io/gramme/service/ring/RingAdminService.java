@@ -50,6 +50,11 @@ public final class RingAdminService implements RingAdmin {
   /** Shorter than the time that the creator of a ring waits for a response. */
   private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(1);
 
+  /** Shorter than the time that a command waits for a response. */
+  private static final Duration VOTES_TIMEOUT = Duration.ofSeconds(8);
+
+  private static final Duration ASK_EVERY = Duration.ofMillis(200);
+
   /**
    * The collaborators of the service.
    *
@@ -112,7 +117,32 @@ public final class RingAdminService implements RingAdmin {
                 dependencies.view().tls().ifPresent(NodeTls::onRingCreated);
               return result;
             })
-        .thenCompose(this::opened);
+        .thenCompose(this::opened)
+        .thenCompose(result -> voting(result, members.size()));
+  }
+
+  /** Waits until the members of a new ring vote, so that the next condition needs no wait. */
+  private CompletionStage<AdminResult> voting(AdminResult result, int members) {
+    if (!(result instanceof AdminResult.Done)) return done(result);
+    var answer = new CompletableFuture<AdminResult>();
+    answer.completeOnTimeout(result, VOTES_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    askForVotes(members, answer, result);
+    return answer;
+  }
+
+  private void askForVotes(int members, CompletableFuture<AdminResult> answer, AdminResult result) {
+    if (answer.isDone()) return;
+    dependencies
+        .withoutVote()
+        .get()
+        .thenAccept(
+            all -> {
+              if (all.values().stream().filter(Set::isEmpty).count() >= members)
+                answer.complete(result);
+              else
+                CompletableFuture.delayedExecutor(ASK_EVERY.toMillis(), TimeUnit.MILLISECONDS)
+                    .execute(() -> askForVotes(members, answer, result));
+            });
   }
 
   /** Waits until the node of a new ring serves, so that the next command is not rejected. */
@@ -161,7 +191,8 @@ public final class RingAdminService implements RingAdmin {
         .meet(at)
         .thenCompose(
             contact -> {
-              Optional<String> problem = RingCreationCheck.problem(contact);
+              Optional<String> problem =
+                  RingCreationCheck.problem(contact, dependencies.view().writesFormat6());
               if (problem.isPresent()) return done(AdminResult.refused(problem.get()));
               NodeDescriptor newNode = contact.node().orElseThrow().descriptor();
               var support = MemberSupport.of(newNode, contact.node().orElseThrow().formats());

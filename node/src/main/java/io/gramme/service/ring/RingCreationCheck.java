@@ -42,7 +42,7 @@ record RingCreationCheck(List<NodeDescriptor> descriptors, List<String> problems
     Map<NodeId, Endpoint> known = new HashMap<>();
     List<NodeDescriptor> descriptors = new ArrayList<>();
     for (Contact each : contacts) {
-      Optional<String> problem = problem(each, known);
+      Optional<String> problem = problem(each, known, false);
       if (problem.isPresent()) {
         problems.add(problem.get());
       } else {
@@ -57,11 +57,12 @@ record RingCreationCheck(List<NodeDescriptor> descriptors, List<String> problems
   }
 
   /** The reason why a node cannot become a member; empty if it can. */
-  static Optional<String> problem(Contact contact) {
-    return problem(contact, Map.of());
+  static Optional<String> problem(Contact contact, boolean writesFormat6) {
+    return problem(contact, Map.of(), writesFormat6);
   }
 
-  private static Optional<String> problem(Contact contact, Map<NodeId, Endpoint> known) {
+  private static Optional<String> problem(
+      Contact contact, Map<NodeId, Endpoint> known, boolean writesFormat6) {
     if (contact.certificateProblem().isPresent())
       return contact
           .certificateProblem()
@@ -85,6 +86,6 @@ record RingCreationCheck(List<NodeDescriptor> descriptors, List<String> problems
               + contact.at()
               + " is in a ring already, of epoch "
               + node.ringEpoch());
-    return node.formats().refusal(id, node.version());
+    return node.formats().refusal(id, node.version(), writesFormat6);
   }
 }

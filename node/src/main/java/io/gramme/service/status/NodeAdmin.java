@@ -1,6 +1,5 @@
 package io.gramme.service.status;
 
-import io.gramme.cluster.liveness.FormatVersions;
 import io.gramme.cluster.liveness.Lateness;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.Peers;
@@ -306,7 +305,7 @@ public final class NodeAdmin implements Admin {
   private String remark(NodeId id, boolean isMember) {
     Optional<String> refusal =
         Optional.ofNullable(view.probeAnswers().get(id))
-            .flatMap(answer -> answer.refusal(view.state().identity()));
+            .flatMap(answer -> answer.refusal(view.state().identity(), view.writesFormat6()));
     if (refusal.isPresent()) return refusal.get();
     MembershipStatus own = view.membershipStatus();
     if (own.mayServe() && !own.message().isEmpty() && !id.equals(descriptor.id()))
@@ -361,7 +360,7 @@ public final class NodeAdmin implements Admin {
         Optional.of(state.identity().founders()).filter(it -> !it.isEmpty()),
         state.id(),
         Optional.of(newRingReplicas).filter(it -> state.isBlank()),
-        FormatVersions.OURS.document(),
+        view.formats().document(),
         BuildVersion.OURS.number(),
         BuildVersion.OURS.commit(),
         view.membershipStatus().kind().name().toLowerCase(Locale.ROOT),

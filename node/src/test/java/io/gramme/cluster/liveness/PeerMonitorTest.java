@@ -123,6 +123,7 @@ class PeerMonitorTest {
         ages,
         clock,
         () -> false,
+        () -> false,
         new SilentListeners.OfPeerMonitor() {
           @Override
           public void ownAnswerChanged(ProbeAnswer now) {

@@ -100,10 +100,22 @@ class PeerTableTest {
 
   /** A ring of 0.6.0 that has used no later feature has the first format. */
   @ParameterizedTest
-  @CsvSource({"0.6.0, 1", "0.6.0, 5", "0.10.0, 5", "1.0.0, 5"})
+  @CsvSource({"0.6.0, 1", "0.6.0, 5", "0.10.0, 5", "1.0.0, 6"})
   void acceptsLastReleaseAndLaterVersions(String version, int wire) {
     assertThat(peers(TABLE.answered(at(answer(BOB, wire, RingId.NONE, version)), 5)))
         .containsExactly(BOB);
+  }
+
+  @Test
+  void rejectsLastReleaseAfterSwitchToFormat6() {
+    PeerTable before =
+        TABLE.answered(at(answer(BOB, 5)), 5).answered(at(answer(CAT, 5, RingId.NONE, "0.7.0")), 5);
+    PeerTable after = before.inFormat6();
+
+    assertThat(peers(after)).containsExactly(CAT);
+    assertThat(before.newRefusals(after))
+        .containsExactly(
+            "node bob has version 0.6.0, which cannot read format 6 of this ring: upgrade it to 0.7.0 or later");
   }
 
   @Test

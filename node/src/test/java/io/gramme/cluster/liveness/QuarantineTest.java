@@ -122,6 +122,7 @@ class QuarantineTest {
         Duration.ofMillis(50),
         new RunningClock(System::nanoTime),
         () -> false,
+        () -> false,
         new SilentListeners.OfPeerMonitor() {
           @Override
           public void restartActorSystem() {

@@ -42,7 +42,7 @@ public final class SimulatedPeers {
           if (table.endpoints().of(id).isPresent())
             known.putIfAbsent(id, PeerAddresses.Entry.reported(address, RingPaths.DIRECT, 1));
         });
-    table = new PeerTable(table.endpoints(), new PeerAddresses(known), answers);
+    table = new PeerTable(table.endpoints(), new PeerAddresses(known), answers, false);
   }
 
   /** The nodes to probe in the next round. */

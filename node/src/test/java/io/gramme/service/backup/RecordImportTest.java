@@ -14,6 +14,7 @@ import io.gramme.config.NodeSettings;
 import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.Dot;
 import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.Proposals;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
@@ -82,7 +83,7 @@ class RecordImportTest {
   @AutoClose("shutdownTestKit")
   private static ActorTestKit kit;
 
-  private final NodeView view = TestViews.create();
+  private final NodeView view = TestViews.beforeFormat6();
   private final TestProbe<VnodeProtocol.Input> vnodes = kit.createTestProbe();
   private final TestProbe<HintProtocol.Command> hints = kit.createTestProbe();
   private final TestProbe<Admission.Command> admission = kit.createTestProbe();
@@ -403,6 +404,19 @@ class RecordImportTest {
     take(new RecordBatch(List.of(new RecordBatch.Item(NAME, proposal))));
     grant();
     assertThat(onlyMerge().policy().reconciliation()).isEqualTo(Reconciliation.HIGHEST_BALLOT);
+  }
+
+  @Test
+  void takesVersionWithLineageOnlyInFormat6() {
+    ringOf(ANN);
+    Siblings deleted = Siblings.of(Proposals.tombstoneAfter(APPLES, HybridTime.ofMillis(9), 77));
+    var batch = new RecordBatch(List.of(new RecordBatch.Item(CART, deleted)));
+    assertThat(take(batch).toCompletableFuture().getNow(null)).asString().contains("need format 6");
+
+    view.publishFormat6();
+    take(batch);
+    grant();
+    assertThat(onlyMerge().siblings()).isEqualTo(deleted);
   }
 
   @Test

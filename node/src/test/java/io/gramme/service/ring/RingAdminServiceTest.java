@@ -36,6 +36,7 @@ import io.gramme.service.AdminResult;
 import io.gramme.service.Introduction;
 import io.gramme.service.NodeView;
 import io.gramme.service.TestViews;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +46,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.AutoClose;
@@ -65,6 +67,7 @@ class RingAdminServiceTest {
 
   private final NodeView view = TestViews.create();
   private final TestProbe<RingProtocol.Command> keeper = kit.createTestProbe();
+  private final Map<NodeId, Set<Integer>> withoutVote = new ConcurrentHashMap<>();
   private final Others others = new Others();
   private final RingAdminService service =
       new RingAdminService(
@@ -77,7 +80,7 @@ class RingAdminServiceTest {
               others,
               others,
               () -> CompletableFuture.completedStage(null),
-              () -> CompletableFuture.completedStage(Map.of()),
+              () -> CompletableFuture.completedStage(Map.copyOf(this.withoutVote)),
               new Rejoin(() -> fail("no hints"), () -> fail("no directory")),
               kit.scheduler()));
 
@@ -152,7 +155,7 @@ class RingAdminServiceTest {
   }
 
   @Test
-  void createsRingAndSendsItToAllMembers() {
+  void createsRingAndWaitsUntilAllMembersVote() {
     NodeDescriptor cat = descriptor("cat");
     List.of(ANN, BOB, cat).forEach(others::add);
     CompletionStage<AdminResult> founded =
@@ -166,6 +169,10 @@ class RingAdminServiceTest {
         .expectMessageClass(RingProtocol.GetRingSnapshot.class)
         .replyTo()
         .tell(new RingProtocol.SnapshotRead(new byte[] {1, 2, 3}));
+    for (NodeDescriptor each : List.of(ANN, BOB)) withoutVote.put(each.id(), Set.of());
+    withoutVote.put(cat.id(), Set.of(1));
+    assertThat(founded).failsWithin(Duration.ofMillis(300));
+    withoutVote.put(cat.id(), Set.of());
     assertThat(done(founded)).isEqualTo("a ring of 3 nodes is created; cat will receive it soon");
     assertThat(others.requests).containsExactly("bob:8098 3", "cat:8098 3");
   }
@@ -368,6 +375,15 @@ class RingAdminServiceTest {
             service.accept(RingExchange.ofNewNode(BOB.document(), Optional.empty())));
     for (var each : refused) assertThat(of(each)).asString().contains("has version 0.5.0");
     keeper.expectNoMessage();
+  }
+
+  @Test
+  void refusesLastReleaseInFormat6() {
+    others.there.put(
+        new Endpoint(BOB.http()), new Introduction(BOB, 0, FormatVersions.OURS, "0.6.0"));
+    assertThat(of(service.stage(new MembershipRequest.Join(new Endpoint(BOB.http())))))
+        .asString()
+        .contains("cannot read format 6 of this ring: upgrade it");
   }
 
   @Test

@@ -144,6 +144,6 @@ class RingCreationCheckTest {
   @Test
   void returnsNoFormatWhenItIsMissing() {
     Introduction silent = read(self(node("bob")).without("formats")).orElseThrow();
-    assertThat(RingCreationCheck.problem(contact("h2", silent))).isPresent();
+    assertThat(RingCreationCheck.problem(contact("h2", silent), false)).isPresent();
   }
 }

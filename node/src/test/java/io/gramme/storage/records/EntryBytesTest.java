@@ -18,6 +18,7 @@ import io.gramme.storage.BootId;
 import io.gramme.storage.Cart;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.DirectoryIdentity;
+import io.gramme.storage.DiskFormat;
 import io.gramme.storage.Scratch;
 import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.EngineChoice;
@@ -165,7 +166,8 @@ class EntryBytesTest {
   @Test
   void writesIdentityAsTextWithChecksum() throws IOException {
     DurableFile file = new DurableFile(scratch.at("identity"));
-    new DirectoryIdentity(new NodeId("ann"), 9, 2, 7, true, false, new BootId("monday"))
+    new DirectoryIdentity(
+            new NodeId("ann"), 9, 2, 7, true, false, new BootId("monday"), DiskFormat.SHARED)
         .writeTo(file);
     assertThat(file.text())
         .isEqualTo(

@@ -2,9 +2,11 @@ package io.gramme.service.backup.files;
 
 import io.gramme.cluster.buckets.FilledReplicas;
 import io.gramme.cluster.buckets.ReplicaLines;
+import io.gramme.core.causality.HybridTime;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Partitions;
+import io.gramme.storage.DiskFormat;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.files.Checksum;
 import io.gramme.storage.files.DurableFile;
@@ -37,7 +39,7 @@ import java.util.regex.Pattern;
  * @param files the files in the order of their copies; no name contains a line break
  */
 public record BackupManifest(
-    int format,
+    DiskFormat format,
     Origin origin,
     RingInfo ringInfo,
     long takenMillis,
@@ -48,7 +50,7 @@ public record BackupManifest(
   /** The only format that itself shows a consistent type. */
   private static final int CONSISTENT_FORMAT = 3;
 
-  private static final List<String> FORMATS = List.of("1", "3", "4", "5");
+  private static final List<String> FORMATS = List.of("1", "3", "4", "5", "6");
 
   /** The suffix of a manifest file, after its {@link #name}. */
   public static final String SUFFIX = ".backup";
@@ -69,6 +71,7 @@ public record BackupManifest(
   // Earlier versions ignore unknown fields, but reject unknown files.
   private static final String RUN = "run";
   private static final String CONSISTENT = "consistent";
+  private static final String HORIZON = "horizon";
   private static final ReplicaLines FILLED = new ReplicaLines("filled=");
 
   /**
@@ -150,12 +153,19 @@ public record BackupManifest(
       long takenMillis,
       Optional<Instant> run,
       List<Entry> files) {
-    this(1, origin, ringInfo, takenMillis, run, Optional.empty(), files);
+    this(
+        new DiskFormat(1, HybridTime.ZERO),
+        origin,
+        ringInfo,
+        takenMillis,
+        run,
+        Optional.empty(),
+        files);
   }
 
   /** Whether the ring had a consistent type. */
   public boolean hasConsistentTypes() {
-    return format == CONSISTENT_FORMAT || ringInfo.hasConsistentTypes();
+    return format.number() == CONSISTENT_FORMAT || ringInfo.hasConsistentTypes();
   }
 
   /** The name of the backup: its start time. Names sort by time. */
@@ -188,7 +198,7 @@ public record BackupManifest(
 
   String text() {
     StringBuilder body = new StringBuilder();
-    body.append("format=").append(format);
+    body.append("format=").append(format.number());
     body.append("\nnode=").append(origin.node());
     body.append("\ndirectory=").append(origin.directory());
     body.append("\nincarnation=").append(HexFormat.of().toHexDigits(origin.incarnation()));
@@ -199,8 +209,10 @@ public record BackupManifest(
     body.append("\npartitions=").append(ringInfo.partitions());
     body.append("\ngrace=").append(ringInfo.graceMillis()).append('\n');
     run.ifPresent(start -> body.append(RUN + "=").append(start.toEpochMilli()).append('\n'));
-    if (format > CONSISTENT_FORMAT)
+    if (format.number() > CONSISTENT_FORMAT)
       body.append(CONSISTENT + "=").append(ringInfo.hasConsistentTypes()).append('\n');
+    if (format.isLatest())
+      body.append(HORIZON + "=").append(format.firstHorizon().packed()).append('\n');
     history.map(BackupHistory::text).ifPresent(body::append);
     body.append(FILLED.text(ringInfo.filled().counts()));
     for (Entry file : files)
@@ -259,7 +271,9 @@ public record BackupManifest(
       if (files.size() > MAX_FILES) throw new MalformedBytesException("too many files");
     }
     return new BackupManifest(
-        Integer.parseInt(field(fields, "format")),
+        new DiskFormat(
+            Integer.parseInt(field(fields, "format")),
+            new HybridTime(Long.parseLong(fields.getOrDefault(HORIZON, "0")))),
         new Origin(
             new NodeId(field(fields, "node")),
             field(fields, "directory"),

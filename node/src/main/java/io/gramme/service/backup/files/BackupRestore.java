@@ -14,6 +14,7 @@ import io.gramme.service.backup.files.BackupManifest.Entry;
 import io.gramme.storage.BootId;
 import io.gramme.storage.DirectoryFiles;
 import io.gramme.storage.DirectoryIdentity;
+import io.gramme.storage.DiskFormat;
 import io.gramme.storage.FirstStart;
 import io.gramme.storage.Loss;
 import io.gramme.storage.ReapMarkFile;
@@ -221,7 +222,8 @@ public record BackupRestore(Path manifest, Path root, Extent extent, boolean isF
         DirectoryFiles.newId(randomness),
         false,
         false,
-        BootId.readFrom(BootId.LINUX));
+        BootId.readFrom(BootId.LINUX),
+        DiskFormat.continuing(backup.format().number(), backup.format().firstHorizon()));
   }
 
   private static void syncFolders(Path top) throws IOException {

@@ -6,7 +6,6 @@ import io.gramme.service.backup.files.BackupManifest.Entry;
 import io.gramme.service.backup.files.BackupManifest.Origin;
 import io.gramme.service.backup.files.BackupManifest.RingInfo;
 import io.gramme.storage.DataDirectory;
-import io.gramme.storage.DirectoryIdentity;
 import io.gramme.storage.DirectoryLock;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.StoreDamagedException;
@@ -221,7 +220,8 @@ public record NodeBackup(
     List<Entry> files = shelving.all(options.bytesPerSecond(), stopped);
     BackupManifest manifest =
         new BackupManifest(
-            DirectoryIdentity.FORMAT,
+            // Read after the copies, which can contain what a later format allows.
+            directory.format(),
             origin,
             options.ringInfo(),
             takenMillis,

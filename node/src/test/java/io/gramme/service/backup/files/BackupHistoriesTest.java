@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.RingIdentity;
+import io.gramme.storage.DiskFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -175,7 +176,7 @@ class BackupHistoriesTest {
   private static BackupManifest manifest(
       String node, long takenMillis, Optional<Long> run, Optional<BackupHistory> history) {
     return new BackupManifest(
-        5,
+        DiskFormat.SHARED,
         new BackupManifest.Origin(new NodeId(node), "1".repeat(16), 1, 1, false),
         new BackupManifest.RingInfo(1, 8, GRACE),
         takenMillis,

@@ -20,6 +20,7 @@ import io.gramme.service.backup.files.BackupManifest.RingInfo;
 import io.gramme.storage.Answer;
 import io.gramme.storage.Cart;
 import io.gramme.storage.DataDirectory;
+import io.gramme.storage.DiskFormat;
 import io.gramme.storage.FirstStart;
 import io.gramme.storage.LogReader;
 import io.gramme.storage.Scratch;
@@ -116,6 +117,19 @@ class NodeBackupTest {
     load.join();
     assertThat(restored).isPositive();
     assertThat(node.root.resolve("backup-staging")).doesNotExist();
+  }
+
+  @Test
+  void restoresFormatWithFirstHorizon() throws IOException {
+    Running node = running("node", EngineChoice.AUTO);
+    BackupManifest earlier = node.backup(ALL);
+    var latest = new DiskFormat(6, HybridTime.ofMillis(17));
+    node.directory.store(latest);
+    BackupManifest later = node.backup(ALL);
+
+    assertThat(later.text()).startsWith("format=6\n");
+    assertThat(restoredFrom(later, "later", EngineChoice.AUTO).format()).isEqualTo(latest);
+    assertThat(restoredFrom(earlier, "earlier", EngineChoice.AUTO).format().number()).isEqualTo(5);
   }
 
   @Test
@@ -349,7 +363,7 @@ class NodeBackupTest {
       throws IOException {
     BackupManifest backup =
         new BackupManifest(
-            4,
+            new DiskFormat(4, HybridTime.ZERO),
             new BackupManifest.Origin(new NodeId("ann"), "0".repeat(16), 1, 1, false),
             new RingInfo(3, 64, 0, FilledReplicas.UNKNOWN, isConsistent),
             1,
