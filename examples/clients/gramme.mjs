@@ -12,6 +12,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 // In milliseconds of silence: a node then receives a ping, and then no further request.
 const PING_AFTER = 500;
 const AVOID_AFTER = 1000;
+const LATER = ['repeat', 'raised']; // The attempts that follow one which may have an effect.
 const TICK = 50;
 const NAMED_KEY = /^(\/types\/[^/]+)?\/buckets\/[^/]+\/(keys|datatypes|counters)\/[^/?]/;
 
@@ -101,7 +102,12 @@ export class Ring {
       const { status, headers: got = {} } = response;
       const reason = got['x-gramme-reason'];
       if (reason === 'not_repeated' || (status && ![408, 500, 502, 503, 504].includes(status))) {
-        if (attempt !== 'repeat' || status < 400 || reason === 'not_found') return response;
+        if (got['x-gramme-write-time'] && attempt !== 'raised') {
+          // The write is stored, and has lost against one from a faster clock.
+          [micros, attempt] = [got['x-gramme-write-time'], 'raised'];
+          continue;
+        }
+        if (!LATER.includes(attempt) || status < 400 || reason === 'not_found') return response;
         throw new OutcomeUnknown(describe(response)); // It is true only of this attempt.
       }
       if (got['x-gramme-write-time'] && attempt === 'first') {
@@ -113,10 +119,10 @@ export class Ring {
       pauses.set(node, now() + 1000 * Math.max(1, Number(got['retry-after']) || 1));
       const isRejected =
         reason === 'not_ready' || (got['retry-after'] && got['x-gramme-consistent']);
-      if (isWrite && !response.isUnsent && !isRejected) attempt = 'repeat';
+      if (isWrite && !response.isUnsent && !isRejected && attempt !== 'raised') attempt = 'repeat';
     }
     const causes = this.#nodes.map((it) => `${it.url.origin}: ${failures.get(it) ?? it.failure}`);
-    throw new (attempt === 'repeat' ? OutcomeUnknown : Unavailable)(causes.join('; '));
+    throw new (LATER.includes(attempt) ? OutcomeUnknown : Unavailable)(causes.join('; '));
   }
 
   /** Ends the connections. Otherwise the ping of a dead host delays the end of the program. */

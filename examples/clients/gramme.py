@@ -25,6 +25,7 @@ Response = namedtuple("Response", "status headers body")
 # In seconds of silence: a node then receives a ping, and then no further request.
 _PING_AFTER, _AVOID_AFTER = 0.5, 1
 _TICK = 0.05
+_LATER = ("repeat", "raised")  # The attempts that follow one which may have an effect.
 _NAMED_KEY = re.compile(r"(/types/[^/]+)?/buckets/[^/]+/(keys|datatypes|counters)/[^/?]")
 
 
@@ -112,8 +113,12 @@ class Ring:
                 status, got = response.status, response.headers
                 reason = got.get("X-Gramme-Reason")
                 is_final = reason == "not_repeated" or status not in (408, 500, 502, 503, 504)
-                if is_final and attempt == "repeat" and status >= 400 and reason != "not_found":
+                if is_final and attempt in _LATER and status >= 400 and reason != "not_found":
                     raise OutcomeUnknown(_describe(response))  # It is true only of this attempt.
+                if is_final and "X-Gramme-Write-Time" in got and attempt != "raised":
+                    # The write is stored, and has lost against one from a faster clock.
+                    micros, attempt, pauses[node] = got["X-Gramme-Write-Time"], "raised", 0
+                    continue
                 if is_final:
                     return response
                 if "X-Gramme-Write-Time" in got and attempt == "first":
@@ -123,12 +128,12 @@ class Ring:
                 failures[node], pause = _describe(response), got.get("Retry-After", "")
                 pauses[node] = monotonic() + (max(1, int(pause)) if pause.isdecimal() else 1)
                 has_no_effect = reason == "not_ready" or (pause and "X-Gramme-Consistent" in got)
-            if is_write and not has_no_effect:
+            if is_write and not has_no_effect and attempt != "raised":
                 attempt = "repeat"
                 if not has_identity:
                     break
         text = "; ".join(f"{it.url}: {failures.get(it, it.failure)}" for it in self._nodes)
-        raise OutcomeUnknown(text) if attempt == "repeat" else Unavailable(text)
+        raise OutcomeUnknown(text) if attempt in _LATER else Unavailable(text)
 
     def _choose(self, pauses, end):
         """Waits for any node that has just responded, so a dead one delays nothing."""

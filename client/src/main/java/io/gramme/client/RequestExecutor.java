@@ -114,7 +114,7 @@ final class RequestExecutor {
   }
 
   /**
-   * Continues the write of a key that has failed in a batch, as far as a single request would.
+   * Continues the write of a key that has failed or lost in a batch, as a single request would.
    *
    * @param first the result of the key, and the identity of the batch
    */
@@ -216,6 +216,7 @@ final class RequestExecutor {
 
     Response resume(Response first) {
       isUncertain = first.isRepeated();
+      if (raises(first)) return run();
       boolean isUnperformed =
           first.isRejectedRepeat() || WriteIdentity.requiredMicros(first).isPresent();
       if (isUnperformed && !isUncertain) return run();
@@ -344,6 +345,7 @@ final class RequestExecutor {
         prepared = prepared.with(WriteIdentity.first(clock.next()));
         return exchange(node, Deadline.in(timeout()));
       }
+      if (raises(response)) return exchange(node, Deadline.in(timeout()));
       OptionalLong required = WriteIdentity.requiredMicros(response);
       if (required.isEmpty() || response.isRepeated() || !prepared.isFirstAttempt())
         return response;
@@ -358,6 +360,19 @@ final class RequestExecutor {
      */
     private boolean leavesLogEntry(Response response) {
       return prepared.isConditional() ? response.has(Reason.DISK_ERROR) : response.isOverloaded();
+    }
+
+    /** Gives a write that is stored and has lost by its time the one that wins, once. */
+    private boolean raises(Response response) {
+      OptionalLong micros = WriteIdentity.winningMicros(response);
+      Optional<WriteIdentity> sent = prepared.identity();
+      if (micros.isEmpty()
+          || sent.isEmpty()
+          || sent.get().attempt() == WriteIdentity.Attempt.RAISED) return false;
+      clock.onWrittenAt(micros.getAsLong());
+      prepared = prepared.with(sent.get().raisedTo(micros.getAsLong()));
+      isUncertain = true;
+      return true;
     }
 
     /** Pauses before the next attempt, or throws the failure of the operation. */

@@ -97,7 +97,8 @@ final class WriteBatches {
 
   private Response lastResponse(BatchedWrite write, RequestExecutor.Sent first) {
     Response response = first.response();
-    if (response.status() < HttpStatus.SC_SERVER_ERROR) return response;
+    boolean hasLost = WriteIdentity.winningMicros(response).isPresent();
+    if (response.status() < HttpStatus.SC_SERVER_ERROR && !hasLost) return response;
     if (!mayContinue())
       throw new UnavailableException(
           response.text(), response.isRepeated() || !response.isRefusal());

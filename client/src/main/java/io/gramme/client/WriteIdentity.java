@@ -26,7 +26,9 @@ record WriteIdentity(long micros, long nonce, Attempt attempt) {
     /** The same, with the time that a node has named. */
     CORRECTED("corrected"),
     /** An earlier attempt may have an effect. */
-    REPEAT("repeat");
+    REPEAT("repeat"),
+    /** An earlier attempt is stored, and has lost by its time. This one has the time that wins. */
+    RAISED("raised");
 
     private final String text;
 
@@ -43,9 +45,19 @@ record WriteIdentity(long micros, long nonce, Attempt attempt) {
 
   /** The time that a node requires; empty unless it has rejected a write for its time. */
   static OptionalLong requiredMicros(Response response) {
-    if (response.status() != HttpStatus.SC_SERVICE_UNAVAILABLE) return OptionalLong.empty();
+    boolean isRejected = response.status() == HttpStatus.SC_SERVICE_UNAVAILABLE;
+    return isRejected ? namedMicros(response) : OptionalLong.empty();
+  }
+
+  /** The time with which a stored write wins; empty unless it has lost by its own. */
+  static OptionalLong winningMicros(Response response) {
+    boolean isStored = response.status() < HttpStatus.SC_CLIENT_ERROR;
+    return isStored ? namedMicros(response) : OptionalLong.empty();
+  }
+
+  private static OptionalLong namedMicros(Response response) {
     String text = response.header(TIME_HEADER).orElse("");
-    return text.matches("[0-9]{1,18}")
+    return !text.isEmpty() && text.matches("[0-9]{1,18}")
         ? OptionalLong.of(Long.parseLong(text))
         : OptionalLong.empty();
   }
@@ -54,8 +66,12 @@ record WriteIdentity(long micros, long nonce, Attempt attempt) {
     return new WriteIdentity(otherMicros, nonce, Attempt.CORRECTED);
   }
 
+  WriteIdentity raisedTo(long laterMicros) {
+    return new WriteIdentity(laterMicros, nonce, Attempt.RAISED);
+  }
+
   WriteIdentity repeated() {
-    return new WriteIdentity(micros, nonce, Attempt.REPEAT);
+    return attempt == Attempt.RAISED ? this : new WriteIdentity(micros, nonce, Attempt.REPEAT);
   }
 
   /** A builder is also fast before the JVM has compiled it. */

@@ -99,6 +99,16 @@ class BatchesTest {
   }
 
   @Test
+  void raisesWriteThatHasLostByItsTime() {
+    node.answering(results(STORED, STORED, "{'status':204,'write_time':7}"), FakeNode.DONE);
+
+    bucket.putAll(values);
+
+    assertThat(node.asked).map(Asked::method).containsExactly("POST", "PUT");
+    assertThat(node.headers.getFirst("X-Gramme-Write")).startsWith("7 ").endsWith("raised");
+  }
+
+  @Test
   void rejectsPageWithoutValuesOrCount() {
     node.answering(results("{'Oslo':'ann'}"));
 

@@ -64,6 +64,14 @@ class WriteIdentityTest {
   }
 
   @Test
+  void raisesTimeOfStoredWriteOnceAlsoAfterCorrection() {
+    Answer lost = FakeNode.DONE.with("X-Gramme-Write-Time", "77");
+    put(TOO_EARLY, lost, TIMED_OUT, lost);
+    List<String> raised = List.of("77", sent.get(0).get(1), "raised");
+    assertThat(sent).hasSize(4).endsWith(raised, raised);
+  }
+
+  @Test
   void beginsAnewAfterNodeWasNotReady() {
     put(Answer.error(503, "not_ready"), FakeNode.DONE);
     assertThat(sent.get(1)).endsWith("first").doesNotContain(sent.get(0).get(1));

@@ -116,6 +116,7 @@ final class DataActors {
             dependencies.settings().requests(),
             dependencies.settings().repair().tombstones().grace(),
             dependencies.directory().writes()::isFailing,
+            dependencies.view()::writesFormat6,
             dependencies.view().lateness()));
   }
 

@@ -25,6 +25,10 @@ record SharedParts(
             view.clock(),
             view.time(),
             dependencies.settings().requests().clockTolerance().toMillis(),
+            ThisNode.repairTolerance(
+                    dependencies.settings().maxDrift(),
+                    dependencies.settings().repair().tombstones().reapDelay())
+                .toMillis(),
             dependencies.randomness(),
             dependencies.stats());
     var votingGate = new VotingGate(view, System::nanoTime);

@@ -87,6 +87,7 @@ class ClusterSimulationTest {
             Map.entry(ValueEvent.ACKNOWLEDGED_WRITES, 30.0),
             Map.entry(ValueEvent.REQUIRED_WRITES, 1.0),
             Map.entry(ValueEvent.REPEATED_VERSIONS, 1.0),
+            Map.entry(ValueEvent.ORDERED_WRITES, 1.0),
             Map.entry(ValueEvent.CHECKED_REAPS, 0.5),
             Map.entry(ValueEvent.PROMISED_RESULTS, 20.0),
             Map.entry(ValueEvent.DISPUTED_ENTRIES, 0.2),

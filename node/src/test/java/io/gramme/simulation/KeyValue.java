@@ -4,6 +4,7 @@ import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Payload;
 import io.gramme.request.consensus.Condition;
 import io.gramme.request.consensus.ConditionalWrite;
@@ -161,6 +162,11 @@ public record KeyValue(NodeProcess process) {
   public void decide(
       Key key, KeyOperation operation, Duration timeout, Consumer<Decision> callback) {
     process.requests.submit(ConsensusPlan.of(planner(key), key, operation), timeout, callback);
+  }
+
+  /** Whether the requests of this process expect a node to respond soon. */
+  public boolean isPrompt(NodeId node) {
+    return process.requests.isPrompt(node);
   }
 
   private boolean isConsistent(Key key) {

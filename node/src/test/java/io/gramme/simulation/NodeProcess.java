@@ -61,6 +61,10 @@ public final class NodeProcess {
             new HybridClock(machine.clock, MachineClock.MAX_DRIFT_MILLIS),
             machine::wallMillis,
             Scenario.CLOCK_TOLERANCE_MILLIS,
+            ThisNode.repairTolerance(
+                    Duration.ofMillis(MachineClock.MAX_DRIFT_MILLIS),
+                    Duration.ofMillis(world.scenario.reapDelayMillis()))
+                .toMillis(),
             world.random::bits,
             STATS);
     this.peers = new PeerView(this);

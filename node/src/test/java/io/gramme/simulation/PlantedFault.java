@@ -58,6 +58,8 @@ public enum PlantedFault {
   REPEAT_INCREMENTS,
   /** The replica that runs a copy of a request gives it a time and a name of its own. */
   EACH_COPY_HAS_ITS_OWN_IDENTITY,
+  /** A replica does not report that it keeps a later write in place of a new one. */
+  REPLICAS_HIDE_LATER_TIMES,
   /** A key counts as deleted only if each of its siblings is. */
   CHECK_DELETED_SIBLINGS_SEPARATELY,
   /** The scan replaces an expired map by an ordinary tombstone. */

@@ -1,6 +1,7 @@
 package io.gramme.simulation;
 
 import io.gramme.cluster.liveness.Lateness;
+import io.gramme.cluster.liveness.Lateness.Work;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The mailboxes, timers and clocks of the real {@link RunningRequests} and {@link
@@ -80,7 +82,8 @@ final class Requests implements ConsensusHost, RequestActors<Requests.Actor> {
                 world.has(PlantedFault.TOKEN_NEVER_AGES)
                     ? Duration.ofDays(1)
                     : world.scenario.tombstoneGrace,
-                () -> false),
+                () -> false,
+                () -> true),
             new Coordinators.ChangeLimits(1_000, BYTES_LIMIT),
             new RunningRequests.Clocks(this::wallMillis, this::nanoTime, identities),
             this,
@@ -186,7 +189,18 @@ final class Requests implements ConsensusHost, RequestActors<Requests.Actor> {
   }
 
   @Override
+  public void submit(Coordinators.Write write) {
+    process.enqueue(() -> running.onWrite(write));
+  }
+
+  @Override
   public void stop(Actor actor) {}
+
+  /** Whether requests expect a node to respond soon. */
+  boolean isPrompt(NodeId node) {
+    return reachable.contains(node)
+        && Stream.of(Work.values()).noneMatch(it -> lateness.late(it).contains(node));
+  }
 
   @Override
   public Lateness lateness() {

@@ -9,6 +9,7 @@ import io.gramme.documents.ErrorReason;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.object.ExpiresInHeader;
 import io.gramme.http.object.RefusalResponse;
+import io.gramme.http.object.WriteHeader;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -36,9 +37,11 @@ record DataTypeResponse(DataType type, boolean hasContext, LongSupplier nowMilli
   }
 
   Response of(UpdateOutcome outcome) {
-    return outcome instanceof UpdateOutcome.Returned returned && returned.hasQuorum()
-        ? of(returned.after())
-        : withoutValue(outcome, Response.JSON);
+    return WriteHeader.raising(
+        outcome instanceof UpdateOutcome.Returned returned && returned.hasQuorum()
+            ? of(returned.after())
+            : withoutValue(outcome, Response.JSON),
+        outcome.raiseTo());
   }
 
   /** The response to an update that has failed or returns no value. */

@@ -241,8 +241,12 @@ public final class ObjectResource {
     if (outcome instanceof WriteOutcome.NothingToDelete) return withoutBody;
     if (!(outcome instanceof WriteOutcome.Written written))
       return new RefusalResponse(((WriteOutcome.Refused) outcome).why()).response();
-    if (!request.query().has("returnbody", "true") || written.siblings().isDeleted())
-      return withoutBody;
+    boolean hasBody = request.query().has("returnbody", "true") && !written.siblings().isDeleted();
+    return WriteHeader.raising(
+        hasBody ? body(request, path, written) : withoutBody, written.raiseTo());
+  }
+
+  private Response body(Request request, BucketPath path, WriteOutcome.Written written) {
     Representation shown = shown(path, written.siblings(), written.context());
     if (written.siblings().size() == 1) return shown.single(written.siblings().versions().get(0));
     return prefersJson(request) ? shown.json() : shown.multipart();
@@ -266,7 +270,8 @@ public final class ObjectResource {
   }
 
   private static Response deleted(WriteOutcome outcome) {
-    if (outcome instanceof WriteOutcome.Written) return Response.noContent(Response.HTML);
+    if (outcome instanceof WriteOutcome.Written it)
+      return WriteHeader.raising(Response.noContent(Response.HTML), it.raiseTo());
     return outcome instanceof WriteOutcome.NothingToDelete
         ? Response.notFound()
         : new RefusalResponse(((WriteOutcome.Refused) outcome).why()).response();

@@ -15,13 +15,21 @@ public final class WriteHeader {
 
   public static final String NAME = "X-Gramme-Write";
 
-  /** The header of a refusal that names the time for the next attempt. */
+  /** The header of a response that names the time for the next attempt. */
   static final String TIME = "X-Gramme-Write-Time";
 
   private static final Pattern FORM =
-      Pattern.compile("([0-9]{1,18}) ([0-9a-fA-F]{1,10}) (first|corrected|repeat)");
+      Pattern.compile("([0-9]{1,18}) ([0-9a-fA-F]{1,10}) (first|corrected|repeat|raised)");
   private static final Map<String, Attempt> ATTEMPTS =
-      Map.of("first", Attempt.RELAYED, "corrected", Attempt.CORRECTED, "repeat", Attempt.REPEAT);
+      Map.of(
+          "first",
+          Attempt.RELAYED,
+          "corrected",
+          Attempt.CORRECTED,
+          "repeat",
+          Attempt.REPEAT,
+          "raised",
+          Attempt.RAISED);
 
   private WriteHeader() {}
 
@@ -41,11 +49,19 @@ public final class WriteHeader {
         .map(text -> Response.text(400, NAME + " needs a key in the path\n"));
   }
 
+  /**
+   * A success, which names a time if the client must send the write again to let it win. A client
+   * that ignores it has a write that is stored, and ordered by the clocks.
+   */
+  public static Response raising(Response success, Optional<HybridTime> raiseTo) {
+    return raiseTo.isEmpty() ? success : success.with(TIME, Long.toString(raiseTo.get().micros()));
+  }
+
   static Response invalid() {
     return Response.text(
         400,
         NAME
             + " must be one line with the microseconds since 1970, up to 10 hexadecimal digits,"
-            + " and first, corrected or repeat\n");
+            + " and first, corrected, repeat or raised\n");
   }
 }

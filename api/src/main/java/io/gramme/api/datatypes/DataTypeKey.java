@@ -3,6 +3,7 @@ package io.gramme.api.datatypes;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.datatypes.DataValue;
 import io.gramme.core.datatypes.Operation;
 import io.gramme.core.model.DataType;
@@ -12,6 +13,7 @@ import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.service.data.KeyValue;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -52,7 +54,8 @@ public record DataTypeKey(KeyValue store, Key key, BucketProperties properties) 
 
   /** Updates the key. */
   public CompletionStage<UpdateOutcome> update(RequestedUpdate update) {
-    if (update.writing().identity().isRepeat() && !update.operation().isRepeatable())
+    WriteIdentity identity = update.writing().identity();
+    if (identity.isRepeat() && !identity.isRaised() && !update.operation().isRepeatable())
       return now(new UpdateOutcome.NotRepeated());
     if (isOldCounter() && !properties.keepsSiblings())
       return now(new UpdateOutcome.NotPermitted(NEEDS_SIBLINGS));
@@ -67,14 +70,14 @@ public record DataTypeKey(KeyValue store, Key key, BucketProperties properties) 
     return send(update)
         .thenCompose(
             outcome -> {
-              if (outcome instanceof WriteOutcome.Written written && returnsValue)
-                return value(written, reading);
+              if (outcome instanceof WriteOutcome.Written written)
+                return returnsValue
+                    ? value(written, reading)
+                    : now(new UpdateOutcome.Applied(written.raiseTo()));
               return now(
-                  outcome instanceof WriteOutcome.Written
-                          || outcome instanceof WriteOutcome.NothingToDelete
-                      ? new UpdateOutcome.Applied()
-                      : new UpdateOutcome.Refused(
-                          ((WriteOutcome.Refused) outcome).why(), isRepeatable));
+                  outcome instanceof WriteOutcome.Refused refused
+                      ? new UpdateOutcome.Refused(refused.why(), isRepeatable)
+                      : new UpdateOutcome.Applied(Optional.empty()));
             });
   }
 
@@ -96,10 +99,11 @@ public record DataTypeKey(KeyValue store, Key key, BucketProperties properties) 
             outcome -> {
               if (!(outcome instanceof ReadOutcome.Found found))
                 return new UpdateOutcome.Returned(
-                    outcome(written.siblings(), written.context()), false);
+                    outcome(written.siblings(), written.context()), false, written.raiseTo());
               Siblings siblings = found.siblings().merge(written.siblings());
               Context context = new Context(siblings.context(), found.context().fastest());
-              return new UpdateOutcome.Returned(outcome(siblings, context), true);
+              return new UpdateOutcome.Returned(
+                  outcome(siblings, context), true, written.raiseTo());
             });
   }
 

@@ -1,12 +1,19 @@
 package io.gramme.api.datatypes;
 
+import io.gramme.core.causality.HybridTime;
 import io.gramme.request.coordination.Refusal;
+import java.util.Optional;
 
 /** The outcome of an update of a convergent data type. */
 public sealed interface UpdateOutcome {
 
+  /** The time with which the origin of the update must send it again, if it is no node. */
+  default Optional<HybridTime> raiseTo() {
+    return Optional.empty();
+  }
+
   /** The update is stored, and the client has not asked for the value. */
-  record Applied() implements UpdateOutcome {}
+  record Applied(Optional<HybridTime> raiseTo) implements UpdateOutcome {}
 
   /**
    * The update is stored.
@@ -15,7 +22,8 @@ public sealed interface UpdateOutcome {
    * @param hasQuorum whether the read after the update has succeeded. Otherwise the value is that
    *     of the coordinating replica, which may lack other updates
    */
-  record Returned(DataTypeRead after, boolean hasQuorum) implements UpdateOutcome {}
+  record Returned(DataTypeRead after, boolean hasQuorum, Optional<HybridTime> raiseTo)
+      implements UpdateOutcome {}
 
   /** The bucket permits no old counter. Nothing was written. */
   record NotPermitted(String sentence) implements UpdateOutcome {}

@@ -127,6 +127,11 @@ public final class RequestEntries {
     return false;
   }
 
+  /** Whether a copy of the request has created a dot, perhaps with another time. */
+  public boolean containsNonceOf(WriteIdentity identity) {
+    return entries.stream().anyMatch(it -> it.request().nonce() == identity.nonce());
+  }
+
   /**
    * Whether another copy of a request may have created a dot whose entry is gone.
    *

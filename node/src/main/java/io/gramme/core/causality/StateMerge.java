@@ -28,7 +28,7 @@ record StateMerge(VersionVector seenByOne, VersionVector seenByTwo, VersionVecto
     // Most elements of a large set are the same in both states, and need no copy.
     if (removed.isEmpty() && one.below().isEmpty() && one.equals(two)) return one;
     SortedEntries<Dot, Blob> dots =
-        current(one, two, seenByTwo, removed).with(current(two, one, seenByOne, removed));
+        union(current(one, two, seenByTwo, removed), current(two, one, seenByOne, removed));
     Builder<Blob, StateNode> below = new Builder<>(one.below().size() + two.below().size());
     one.below()
         .forEachWith(
@@ -49,5 +49,16 @@ record StateMerge(VersionVector seenByOne, VersionVector seenByTwo, VersionVecto
             dot ->
                 (other.dots().containsKey(dot) || !seenByOther.covers(dot))
                     && !removed.covers(dot));
+  }
+
+  /** Only a register whose time was raised has two payloads of one dot. The greater one wins. */
+  private static SortedEntries<Dot, Blob> union(
+      SortedEntries<Dot, Blob> one, SortedEntries<Dot, Blob> two) {
+    return one.with(
+        two.only(
+            dot -> {
+              Blob payload = two.getOrDefault(dot, Blob.EMPTY);
+              return payload.compareTo(one.getOrDefault(dot, payload)) >= 0;
+            }));
   }
 }

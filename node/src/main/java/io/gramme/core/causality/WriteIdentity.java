@@ -26,16 +26,21 @@ public record WriteIdentity(HybridTime time, long nonce, Attempt attempt) {
   public enum Attempt {
     /**
      * The only copy, and this node is its origin. A replica that stores a later version rejects it,
-     * because the origin's clock may be behind. Only the origin may raise the time: it alone knows
+     * because the origin's clock may be behind. Only the origin may change the time: it alone knows
      * that the client still waits.
      */
     FIRST,
     /** As {@link #FIRST}, with another node or a client as its origin. */
     RELAYED,
-    /** The only copy, after its origin has raised the time. The time is final. */
+    /** The only copy, after its origin has changed the time. No replica rejects that time. */
     CORRECTED,
     /** An earlier copy may have run, or may still run. The time is final. */
-    REPEAT
+    REPEAT,
+    /**
+     * A quorum has stored an earlier copy, and has reported a {@link LaterWrite}. The origin has
+     * raised the time just above that, and it is final. Version 0.6.0 cannot read it.
+     */
+    RAISED
   }
 
   public WriteIdentity {
@@ -62,9 +67,14 @@ public record WriteIdentity(HybridTime time, long nonce, Attempt attempt) {
     return new WriteIdentity(later, nonce, Attempt.CORRECTED);
   }
 
+  /** The identity for a copy that wins over what the earlier one has lost against. */
+  public WriteIdentity raisedTo(HybridTime later) {
+    return new WriteIdentity(later, nonce, Attempt.RAISED);
+  }
+
   /** The identity for a further copy. */
   public WriteIdentity repeated() {
-    return as(Attempt.REPEAT);
+    return isRaised() ? this : as(Attempt.REPEAT);
   }
 
   private WriteIdentity as(Attempt other) {
@@ -80,8 +90,13 @@ public record WriteIdentity(HybridTime time, long nonce, Attempt attempt) {
     return equals(NONE);
   }
 
+  /** Whether an earlier copy may have run. */
   public boolean isRepeat() {
-    return attempt == Attempt.REPEAT;
+    return attempt == Attempt.REPEAT || isRaised();
+  }
+
+  public boolean isRaised() {
+    return attempt == Attempt.RAISED;
   }
 
   /** Whether the origin may still change the time. */

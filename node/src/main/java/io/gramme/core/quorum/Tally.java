@@ -3,6 +3,7 @@ package io.gramme.core.quorum;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -194,6 +195,35 @@ public record Tally(List<Need> needs, List<Slot> slots, List<Group> groups) {
       }
     }
     return allReached ? Status.REACHED : Status.PENDING;
+  }
+
+  /**
+   * Whether a quorum that is reached should wait for primaries. It overlaps with other quorums only
+   * if reliable primaries form it. So it waits if other answers have counted, as long as prompt
+   * primaries can replace them.
+   *
+   * @param isReliable whether the answer of a slot's primary reflects all that it has acknowledged
+   * @param isPrompt whether a slot's primary is expected to answer soon
+   */
+  public boolean awaitsPrimaries(IntPredicate isReliable, IntPredicate isPrompt) {
+    boolean awaits = false;
+    for (Need need : needs) {
+      if (need.requirement().counted == Requirement.Counted.DURABLE) continue;
+      for (Group group : groups) {
+        int missing = required(need, group) - count(group, PrimaryState.AGREED, isReliable);
+        if (missing <= 0) continue;
+        if (count(group, PrimaryState.ASKED, isPrompt) < missing) return false;
+        awaits = true;
+      }
+    }
+    return awaits;
+  }
+
+  private int count(Group group, PrimaryState state, IntPredicate isCounted) {
+    int count = 0;
+    for (int slot : group.slots())
+      if (slots.get(slot).state() == state && isCounted.test(slot)) count++;
+    return count;
   }
 
   /** Whether any node that was asked may still answer. */

@@ -240,7 +240,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
    * low. Nor while this node takes a former member for a participant.
    */
   private void onCountHints(CountHints count) {
-    if (node.isPast(count.deadlineMillis())) {
+    if (node.isPastForRepair(count.deadlineMillis())) {
       node.stats().count(Metric.EXPIRED_REQUESTS_DROPPED);
       return;
     }

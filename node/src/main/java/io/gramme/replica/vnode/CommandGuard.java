@@ -1,7 +1,9 @@
 package io.gramme.replica.vnode;
 
+import io.gramme.replica.vnode.protocol.BundleProtocol;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.Expire;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.SyncMatching;
+import io.gramme.replica.vnode.protocol.QueryProtocol;
 import io.gramme.replica.vnode.protocol.TransferProtocol.CleanUpRecords;
 import io.gramme.replica.vnode.protocol.TransferProtocol.Fence;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
@@ -18,7 +20,7 @@ public record CommandGuard(ThisNode node, Fences fences) {
 
   /** The reason to reject a command; empty if the replica may perform it. */
   public Optional<Reason> refusal(Command command) {
-    if (node.isPast(command.deadlineMillis())) return Optional.of(Reason.DEADLINE_PASSED);
+    if (isPast(command)) return Optional.of(Reason.DEADLINE_PASSED);
     if (!fences.acceptsRecords() && changesVersions(command))
       return Optional.of(Reason.RING_BEHIND);
     if (isForOneRing(command) && command.stamp() != fences.adopted(command.partition()))
@@ -42,6 +44,24 @@ public record CommandGuard(ThisNode node, Fences fences) {
   void beforeConfirmation(SyncMatching confirm) {
     if (confirm.entries().isEmpty() && refusal(confirm).isEmpty())
       fences.raise(confirm.partition(), fences.adopted(confirm.partition()));
+  }
+
+  private boolean isPast(Command command) {
+    long millis = command.deadlineMillis();
+    return node.isPast(millis) && (isOfClient(command) || node.isPastForRepair(millis));
+  }
+
+  /** A client can choose a deadline that leaves little of the reap delay. */
+  private static boolean isOfClient(Command command) {
+    if (command instanceof Merge merge)
+      return merge.cause() == VnodeProtocol.MergeCause.WRITE
+          || merge.cause() == VnodeProtocol.MergeCause.READ_REPAIR;
+    if (command instanceof BundleProtocol.PerformPart part)
+      return part.commands().stream().anyMatch(CommandGuard::isOfClient);
+    if (command instanceof VnodeProtocol.Get) return command.stamp() != VnodeProtocol.UNFENCED;
+    return command instanceof CreateVersion
+        || command instanceof Accept
+        || command instanceof QueryProtocol.FindKeys;
   }
 
   /** Its sender would delete the hint, and a node that has left passes no record on. */

@@ -1,5 +1,6 @@
 package io.gramme.replica.vnode;
 
+import io.gramme.core.causality.LaterWrite;
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.model.Durability;
 import io.gramme.core.model.Key;
@@ -129,7 +130,13 @@ final class RecordCommands {
                 record,
                 dependencies.rules().merge(record, merge.siblings(), merge.policy(), merge.cause()),
                 merge.durability(),
-                stored -> new Stored(merge.request(), node.id())));
+                stored -> new Stored(merge.request(), node.id(), laterThan(merge, stored))));
+  }
+
+  private static Optional<LaterWrite> laterThan(Merge merge, LocalRecord stored) {
+    return merge.cause() == MergeCause.WRITE
+        ? RecordRules.laterThan(merge.siblings(), merge.policy(), stored.siblings())
+        : Optional.empty();
   }
 
   /**

@@ -2,6 +2,7 @@ package io.gramme.replica.vnode;
 
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.LaterWrite;
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.causality.Proposals;
 import io.gramme.core.causality.Reconciliation;
@@ -9,11 +10,13 @@ import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.VersionVector;
 import io.gramme.core.causality.WriteIdentity;
+import io.gramme.core.datatypes.RegisterTimes;
 import io.gramme.core.model.Payload;
 import io.gramme.platform.stats.Metric;
 import io.gramme.platform.stats.NodeStats;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.MergeCause;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
+import java.util.Optional;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
@@ -120,6 +123,21 @@ public record RecordRules(
     LocalRecord resolved = resolve(merged);
     return keepingHidden(
         record, new Change.Store(resolved, merged.siblings().size() - resolved.siblings().size()));
+  }
+
+  /**
+   * What wins by its time over a client's write, after a replica has merged it.
+   *
+   * @param sent the versions of the write's coordinator
+   * @param policy that of the write
+   */
+  public static Optional<LaterWrite> laterThan(
+      Siblings sent, ReplicationPolicy policy, Siblings stored) {
+    if (stored.hasSameVersionsAs(sent)) return Optional.empty();
+    if (stored.dataType().isPresent()) return RegisterTimes.winningOver(sent, stored);
+    return policy.reconciliation() == Reconciliation.LAST_WRITE_WINS
+        ? LaterWrite.beyond(sent, stored)
+        : Optional.empty();
   }
 
   /**

@@ -13,6 +13,7 @@ import io.gramme.core.causality.VersionVector;
 import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.datatypes.Operation;
 import io.gramme.core.datatypes.OperationFormat;
+import io.gramme.core.datatypes.RegisterTimes;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.DataTypeUpdate;
 import io.gramme.core.model.Expiry;
@@ -53,7 +54,7 @@ record VersionRules(
   /** The highest number of entries that a waiting remove copies into each removed node. */
   private static final int MAX_UNSEEN_ENTRIES = 1_000;
 
-  /** A delete does not prolong what it leaves, so its own end is before every other. */
+  /** A delete or a raise does not prolong what it leaves, so its end is before every other. */
   private static final Expiry KEEPS_END = new Expiry.At(1);
 
   Change create(Payload payload) {
@@ -160,13 +161,14 @@ record VersionRules(
       return new Change.Refuse(Reason.WRONG_DATA_TYPE);
     VersionVector dots = record.siblings().seen();
     RequestEntries stored = dots.requests();
+    if (identity().isRaised()) return raise(update, operation);
     if (stored.contains(identity())) return unchanged();
     if (mayHaveLostCopy(update, operation, dots, stored) || hasOutlasted(update.lifetime()))
       return tooLate();
     if (operation.isAssigning() && needsLaterTime()) return laterVersion();
-    // An increment has no second copy, so it needs a request entry only to record its removes.
+    // An increment has no second copy, so it needs a request entry only for removes and registers.
     RequestEntries.Change requests =
-        update.isRepeatable() || operation.isRemoving()
+        update.isRepeatable() || operation.isRemoving() || operation.isAssigning()
             ? recording(Limits.DATA_TYPE, operation.isRemoving())
             : (inherited, dot) -> inherited.retained(Limits.DATA_TYPE, agingMillis());
     Siblings current = record.currentAt(identity().time().atLeastAfter(seen.latestTime()));
@@ -191,6 +193,26 @@ record VersionRules(
             source.incarnation(),
             source.writerIds());
     return withinLimits(operation, updated);
+  }
+
+  /** Only a replica that has the earlier copy of an update can raise the times of its texts. */
+  private Change raise(DataTypeUpdate update, Operation operation) {
+    RequestEntries stored = record.siblings().seen().requests();
+    RequestEntries kept = record.currentAt(identity().time()).seen().requests();
+    var raising =
+        new LocalRecord.Update(
+            update.type(),
+            RegisterTimes.raising(operation),
+            VersionVector.EMPTY,
+            identity().time(),
+            dot -> kept,
+            KEEPS_END);
+    LocalRecord.Updated updated = record.update(raising, source.incarnation(), source.writerIds());
+    if (!updated.after().root().equals(updated.before().root()))
+      return new Change.Store(updated.record(), 0, 0, 0);
+    return stored.containsNonceOf(identity())
+        ? unchanged()
+        : new Change.Refuse(Reason.CONTEXT_OUTDATED);
   }
 
   /**

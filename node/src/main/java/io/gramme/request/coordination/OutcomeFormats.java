@@ -32,6 +32,7 @@ import io.gramme.request.coordination.WriteOutcome.NothingToDelete;
 import io.gramme.request.coordination.WriteOutcome.Refused;
 import io.gramme.request.coordination.WriteOutcome.Written;
 import java.util.List;
+import java.util.Optional;
 
 /** The bytes of a {@link WriteOutcome} and of its {@link Refusal}: a number, then the fields. */
 public final class OutcomeFormats {
@@ -60,11 +61,15 @@ public final class OutcomeFormats {
               it.siblings().writeTo(out);
               out.writeText(it.context().fastest());
               it.context().seen().writeTo(out);
+              it.raiseTo().ifPresent(time -> out.writeLong(time.packed()));
             },
             in -> {
               Siblings siblings = Siblings.readFrom(in);
               String fastest = in.readText();
-              return new Written(siblings, new Context(VersionVector.readFrom(in), fastest));
+              var context = new Context(VersionVector.readFrom(in), fastest);
+              return in.isAtEnd()
+                  ? new Written(siblings, context)
+                  : new Written(siblings, context, Optional.of(new HybridTime(in.readLong())));
             }),
         format(
             1,

@@ -1,11 +1,13 @@
 package io.gramme.request.coordination;
 
 import io.gramme.core.causality.Context;
+import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Token;
 import io.gramme.core.model.NodeId;
 import java.util.List;
+import java.util.Optional;
 
 /** The outcome of a write. */
 public sealed interface WriteOutcome {
@@ -24,8 +26,15 @@ public sealed interface WriteOutcome {
    *
    * @param siblings all versions that the coordinating replica stores, including the new one
    * @param context covers all siblings
+   * @param raiseTo present if the write has lost by its time: its origin sends it again with this
+   *     one
    */
-  record Written(Siblings siblings, Context context) implements WriteOutcome {
+  record Written(Siblings siblings, Context context, Optional<HybridTime> raiseTo)
+      implements WriteOutcome {
+
+    public Written(Siblings siblings, Context context) {
+      this(siblings, context, Optional.empty());
+    }
 
     /**
      * The token for reads that must reflect this write. It names the coordinator, which is a
@@ -43,7 +52,7 @@ public sealed interface WriteOutcome {
     @Override
     public WriteOutcome asOf(long nowMillis) {
       Siblings then = siblings.asOf(nowMillis);
-      return then == siblings ? this : new Written(then, context);
+      return then == siblings ? this : new Written(then, context, raiseTo);
     }
   }
 

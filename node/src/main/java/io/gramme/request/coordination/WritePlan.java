@@ -87,7 +87,9 @@ public record WritePlan(
    * those of other writes count as one.
    */
   public boolean isRepeatable() {
-    return !(payload instanceof DataTypeUpdate update) || update.isRepeatable();
+    return !(payload instanceof DataTypeUpdate update)
+        || update.isRepeatable()
+        || identity.isRaised();
   }
 
   /** A tally without answers. */

@@ -161,4 +161,11 @@ public final class RandomUpdate {
   private static Field field(String text) {
     return Field.parse(Blob.utf8(text)).orElseThrow();
   }
+
+  /** An update without an effect. */
+  public static RandomUpdate none() {
+    var none = new RandomUpdate(new UpdateMap(new TreeMap<>(), new TreeSet<>()), List.of());
+    none.removed.clear();
+    return none;
+  }
 }

@@ -7,6 +7,7 @@ import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Dot;
 import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.LaterWrite;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
@@ -113,6 +114,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -367,6 +369,11 @@ class WireProtocolTest {
   /** Released nodes send these without their last field. */
   private static List<WireMessage> messagesWithOptionalField() {
     return List.of(
+        new Stored(4, ANN, Optional.of(new LaterWrite(new HybridTime(7), VersionVector.EMPTY))),
+        new WriteAnswered(
+            4,
+            ANN,
+            new WriteOutcome.Written(Siblings.NONE, Context.NONE, Optional.of(new HybridTime(7)))),
         new VoteProtocol.Prepare(1, 63, 5, CART, 300, 0, 7, 2, REPLIES),
         new VoteProtocol.Accept(
             1,

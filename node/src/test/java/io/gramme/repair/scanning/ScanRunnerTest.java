@@ -52,6 +52,7 @@ class ScanRunnerTest {
             new HybridClock(() -> NOW, 0),
             () -> NOW,
             0,
+            0,
             () -> 1,
             new NodeStats(0, Duration.ofDays(1)));
     var settings = new ExpirySettings(Duration.ofMillis(1), Duration.ofMillis(MARGIN), SLICE);

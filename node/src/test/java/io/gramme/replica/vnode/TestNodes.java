@@ -23,6 +23,7 @@ public final class TestNodes {
         new HybridClock(wallMillis::getAsLong, 10_000),
         wallMillis,
         clockToleranceMillis,
+        clockToleranceMillis,
         new Random(id.hashCode())::nextLong,
         stats);
   }

@@ -289,6 +289,7 @@ class ConsensusRequestsTest {
                 settings,
                 LONG,
                 () -> false,
+                () -> true,
                 new Lateness(() -> 0))));
   }
 }

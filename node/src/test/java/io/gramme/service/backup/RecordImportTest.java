@@ -441,6 +441,7 @@ class RecordImportTest {
                 new NodeSettings.Requests(1, 9_000, 9_000, minute, 1_000, minute, minute, minute),
                 minute,
                 () -> false,
+                () -> true,
                 new Lateness(() -> 0))));
   }
 

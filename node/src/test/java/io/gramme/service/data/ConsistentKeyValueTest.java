@@ -167,6 +167,7 @@ class ConsistentKeyValueTest {
                     new NodeSettings.Requests(10, 9_000, 9_000, LONG, 1_000, LONG, LONG, LONG),
                     LONG,
                     () -> false,
+                    () -> true,
                     new Lateness(() -> 0))));
     var host = new TestConsensusHost(List.of(ANN), coordinators::tell, message -> {}, () -> NOW);
     var limits = new ConsensusLimits(LONG, LONG, LONG, 5, 9, 9, 999);

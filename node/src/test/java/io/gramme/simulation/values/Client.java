@@ -135,6 +135,7 @@ final class Client {
     Machine machine = anyMachine();
     Events earlier = cluster.oracle.of(item).inQuorum();
     ReplicaHealth health = cluster.healthOf(item);
+    var majority = new MajorityPromise(cluster, item, machine);
     note(item, "reads at", machine.id);
     long now = cluster.world.now();
     boolean isRequired = availability.mustRead();
@@ -153,7 +154,7 @@ final class Client {
                         availability.onReadRefused(item, isRequired, now, refused.why());
                         retry(current, tries, () -> read(item, tries - 1));
                       } else {
-                        check(item, outcome, earlier, health);
+                        check(item, outcome, earlier, health, majority);
                         next();
                       }
                     }));
@@ -197,7 +198,12 @@ final class Client {
     machine.deliver(process -> new ClientQuery(this, item, machine, onEnd).begin(process));
   }
 
-  private void check(Item item, ReadOutcome outcome, Events earlier, ReplicaHealth health) {
+  private void check(
+      Item item,
+      ReadOutcome outcome,
+      Events earlier,
+      ReplicaHealth health,
+      MajorityPromise majority) {
     KeyHistory history = cluster.oracle.of(item);
     Siblings siblings = Siblings.NONE;
     if (outcome instanceof ReadOutcome.Found found) {
@@ -205,6 +211,7 @@ final class Client {
       remember(item, siblings, found.context());
     }
     note(item, "reads", history.numbersOf(siblings));
+    majority.onRead(siblings, siblings.isEmpty() ? Events.NONE : knownOf(item).seen());
     // Limits "Reads after a lost disk" and "Changes of n_val".
     boolean isComparable = siblings.isEmpty() || health.isUnchangedUntil(cluster.healthOf(item));
     boolean isPromised =
@@ -256,6 +263,7 @@ final class Client {
                 (item, onEnd) -> {
                   Events earlier = cluster.oracle.of(item).inQuorum();
                   ReplicaHealth health = cluster.healthOf(item);
+                  var majority = new MajorityPromise(cluster, item, machine);
                   long now = cluster.world.now();
                   boolean isRequired = availability.mustRead();
                   new KeyValue(process)
@@ -265,7 +273,8 @@ final class Client {
                           outcome -> {
                             if (outcome instanceof ReadOutcome.Refused refused)
                               availability.onReadRefused(item, isRequired, now, refused.why());
-                            else if (current == attempt) check(item, outcome, earlier, health);
+                            else if (current == attempt)
+                              check(item, outcome, earlier, health, majority);
                             onEnd.run();
                           });
                 },

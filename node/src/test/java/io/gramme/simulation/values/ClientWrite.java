@@ -1,5 +1,6 @@
 package io.gramme.simulation.values;
 
+import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.WriteIdentity;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOutcome;
@@ -35,6 +36,9 @@ final class ClientWrite {
   /** The attempt whose response the client waits for. */
   private Optional<Attempt> awaited = Optional.empty();
 
+  /** Present from the first attempt of a request. */
+  private Optional<MajorityPromise> order = Optional.empty();
+
   private record Attempt(
       Machine machine, Content content, WriteIdentity identity, long sentMillis) {}
 
@@ -67,6 +71,8 @@ final class ClientWrite {
     else if (clock.isPresent())
       identity = WriteIdentity.first(clock.get().next(), cluster.world.random.bits()).relayed();
     Machine machine = at.get();
+    if (!isIdentityFinal || clock.isEmpty())
+      order = Optional.of(new MajorityPromise(cluster, item, machine));
     if (machine.process().isPresent()) send(machine);
     else retry();
   }
@@ -138,6 +144,12 @@ final class ClientWrite {
         client
             .tokenOf(item)
             .onWritten(requests.of(attempt.content().payload()), written, attempt.sentMillis());
+      if (written.raiseTo().isPresent()) {
+        raise(attempt, written.raiseTo().get());
+        return;
+      }
+      ClientRequest request = requests.of(attempt.content().payload());
+      order.ifPresent(it -> it.onWritten(request, requests.isRepeated(request)));
       end();
       return;
     }
@@ -154,6 +166,16 @@ final class ClientWrite {
       isIdentityFinal |= mayHaveSucceeded || !(why instanceof Refusal.NotReady);
       retry();
     }
+  }
+
+  /** The header has microseconds. */
+  private void raise(Attempt stored, HybridTime required) {
+    HybridTime time = HybridTime.ofMicros(required.micros());
+    clock.orElseThrow().onWrittenAt(time);
+    identity = identity.raisedTo(time);
+    mayHaveSucceeded = true;
+    isIdentityFinal = true;
+    send(stored.machine());
   }
 
   private static boolean isUnperformed(Refusal why) {

@@ -215,6 +215,8 @@ final class FaultyReplicas implements Observer {
 
   @Override
   public Reply onResponse(NodeProcess asker, Reply reply) {
+    if (reply instanceof VnodeProtocol.Stored && world.has(PlantedFault.REPLICAS_HIDE_LATER_TIMES))
+      return new VnodeProtocol.Stored(reply.request(), reply.from());
     if (reply instanceof VnodeProtocol.VersionQueued queued
         && world.has(PlantedFault.QUEUED_VERSION_COUNTS))
       return new VnodeProtocol.VersionCreated(queued.request(), queued.from(), queued.siblings());

@@ -139,6 +139,41 @@ final class KeyHistory {
                 Set.copyOf(dotsOf(request.seenVersions()))));
   }
 
+  /** Records the version of a copy whose time an origin has raised. */
+  void raised(ClientRequest request, Version version, Siblings before) {
+    requests.onRaise(request, version);
+    if (updates.isEmpty()) {
+      created(request, version, before);
+      return;
+    }
+    Events past = coveredBy(before);
+    add(version, past, past);
+    requests.createdAgain(request, version);
+    updates.get().addRaise(version, request, Set.copyOf(dotsOf(past)));
+  }
+
+  /**
+   * Checks that a request wins over earlier writes.
+   *
+   * @param stored the merged versions of all replicas
+   */
+  void checkWins(ClientRequest request, Events earlier, Siblings stored) {
+    Optional<ClientRequest> winner = Optional.empty();
+    if (updates.isPresent())
+      winner = updates.get().winningOver(request, stored, dotsOf(coveredBy(stored)));
+    else if (!item.settings().keepsSiblings() && !stored.isEmpty() && requests.isApplied(request))
+      winner = Optional.of(requests.ofVersion(numbersOf(stored.newest()).toArray()[0]));
+    if (winner
+        .filter(it -> it != request && requests.requestsOf(earlier).contains(it.number()))
+        .isPresent())
+      throw broken(
+          "I8: "
+              + winner.get()
+              + " wins over "
+              + request
+              + ", although majorities acknowledged them in this order");
+  }
+
   /** With last-write-wins, a version supersedes those of its coordinator if it wins over them. */
   private Events losersOf(Siblings held, Version version) {
     boolean wins = held.versions().stream().allMatch(it -> BY_AGE.compare(it, version) < 0);

@@ -3,6 +3,7 @@ package io.gramme.simulation.values;
 import io.gramme.core.causality.Dot;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.causality.VersionVector;
 import io.gramme.core.causality.WriteIdentity;
@@ -108,6 +109,9 @@ final class Recorder implements Observer {
   private void create(
       Machine at, Creation creation, Supplier<LocalRecord> stored, Runnable serving) {
     LocalRecord before = stored.get();
+    RequestHistory requests = oracle.of(creation.item()).requests();
+    if (creation.identity().attempt() == WriteIdentity.Attempt.REPEAT)
+      requests.onRepeat(requests.of(creation.payload()));
     isCreating = true;
     serving.run();
     isCreating = false;
@@ -148,8 +152,13 @@ final class Recorder implements Observer {
     if (item.type().isPresent())
       cluster.count(item, 1, ValueEvent.DATA_TYPE_UPDATES, ValueEvent.UPDATES_DURING_MOVES);
     boolean isDisputed = at.process().orElseThrow().node.clock().time().isDisputed();
-    history.created(
-        request, version, isDisputed ? before.siblings() : before.siblings().asOf(at.wallMillis()));
+    Siblings held = isDisputed ? before.siblings() : before.siblings().asOf(at.wallMillis());
+    if (creation.identity().isRaised()) {
+      world.count(ValueEvent.RAISED_WRITES, 1);
+      history.raised(request, version, held);
+    } else {
+      history.created(request, version, held);
+    }
   }
 
   private void onMerged(Machine at, Item item, String what, LocalRecord after) {

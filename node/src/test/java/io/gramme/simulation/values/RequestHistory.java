@@ -1,5 +1,6 @@
 package io.gramme.simulation.values;
 
+import io.gramme.core.causality.Dot;
 import io.gramme.core.causality.Events;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Siblings;
@@ -10,9 +11,11 @@ import io.gramme.core.model.Value;
 import io.gramme.simulation.ViolationException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The requests that write one key, and the checks that each takes effect once (I8). A node that
@@ -42,6 +45,11 @@ final class RequestHistory {
   private final List<Copy> copies = new ArrayList<>();
 
   private Events applied = Events.NONE;
+
+  /** The requests of which a replica has received a repeat. */
+  private Events repeated = Events.NONE;
+
+  private final Set<Dot> raised = new HashSet<>();
 
   RequestHistory(Item item) {
     this.item = item;
@@ -102,7 +110,7 @@ final class RequestHistory {
   }
 
   /** The request that has created the version with this number. */
-  private ClientRequest ofVersion(int number) {
+  ClientRequest ofVersion(int number) {
     return copies.get(number).request();
   }
 
@@ -138,8 +146,35 @@ final class RequestHistory {
     applied = applied.and(request.number());
   }
 
+  /** Records a version that raises the times of an update's texts, and applies nothing. */
+  void createdAgain(ClientRequest request, Version version) {
+    copies.add(new Copy(request, version));
+  }
+
+  void onRepeat(ClientRequest request) {
+    repeated = repeated.and(request.number());
+  }
+
+  boolean isRepeated(ClientRequest request) {
+    return repeated.contains(request.number());
+  }
+
+  /** A value is raised only directly above one whose client has not read it. */
+  void onRaise(ClientRequest request, Version version) {
+    raised.add(version.dot());
+    boolean hasCause =
+        copies.stream()
+            .filter(it -> !it.request().seen().contains(request.number()))
+            .anyMatch(it -> it.version().time().next().micros() == version.time().micros());
+    if (item.type().isEmpty() && !hasCause)
+      throw broken(request + " is raised above no write that it must replace");
+  }
+
   /** A copy that lives longer would bring an expired value back. */
   private void checkExpiry(Copy one, Copy other) {
+    // The lifetime of a client's raised copy counts from its time, and that copy replaces the
+    // other.
+    if (raised.contains(one.version().dot()) != raised.contains(other.version().dot())) return;
     if (!one.version().expiresMillis().equals(other.version().expiresMillis()))
       throw broken("the value of " + one.request() + " expires at two times");
   }
@@ -150,11 +185,19 @@ final class RequestHistory {
     Siblings kept = Siblings.of(earlier.version()).merge(Siblings.of(later.version())).newest();
     if (kept.versions().contains(later.version())) return;
     boolean hasSeen = later.request().seen().contains(earlier.request().number());
+    // Limit "Raised writes": the reader of the first copy has lost against the same write.
+    if (hasSeen
+        && raised.contains(earlier.version().dot())
+        && !later.request().seenVersions().contains(numberOf(earlier))) return;
     throw broken(
         earlier.request()
             + " wins over "
             + later.request()
             + (hasSeen ? ", which has seen it" : ", which began after its end"));
+  }
+
+  private int numberOf(Copy copy) {
+    return copies.contains(copy) ? copies.indexOf(copy) : copies.size();
   }
 
   /**

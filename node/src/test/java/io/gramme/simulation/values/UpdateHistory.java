@@ -23,12 +23,15 @@ import java.util.Set;
  */
 final class UpdateHistory {
 
+  private static final List<String> REGISTER = List.of("name_register", "");
+
   private final DataType type;
 
   /** An increment has one copy, so its dot names its request. */
   private final TrueUpdates increments = new TrueUpdates();
 
   private final Map<Dot, ClientRequest> requests = new HashMap<>();
+  private final Map<Dot, ClientRequest> raises = new HashMap<>();
   private final Map<Dot, Set<Dot>> pasts = new HashMap<>();
 
   UpdateHistory(DataType type) {
@@ -47,15 +50,35 @@ final class UpdateHistory {
     pasts.put(version.dot(), past);
   }
 
+  /** Records a version that only raises the times of the texts of a request. */
+  void addRaise(Version version, ClientRequest request, Set<Dot> past) {
+    increments.add(version, RandomUpdate.none(), past, Set.of());
+    raises.put(version.dot(), request);
+  }
+
+  /** Another request whose text a register shows, although that of this request still exists. */
+  Optional<ClientRequest> winningOver(ClientRequest request, Siblings stored, List<Dot> versions) {
+    if (!updateOf(request).puts().containsKey(REGISTER)) return Optional.empty();
+    List<Dot> known = versions.stream().filter(requests::containsKey).toList();
+    List<ClientRequest> all = known.stream().map(requests::get).distinct().toList();
+    if (isRemoved(request, REGISTER, all) || isReassigned(request, REGISTER, known))
+      return Optional.empty();
+    String shown = TrueUpdates.shownBy(type, stored.state()).get(REGISTER);
+    return all.stream()
+        .filter(it -> shown != null && shown.equals(updateOf(it).puts().get(REGISTER)))
+        .findFirst();
+  }
+
   /**
    * The first difference between the value of these siblings and what follows from the requests.
    *
-   * @param known updates that the siblings reflect
+   * @param versions updates that the siblings reflect
    */
-  Optional<String> wrongValue(Siblings siblings, List<Dot> known) {
+  Optional<String> wrongValue(Siblings siblings, List<Dot> versions) {
+    List<Dot> known = versions.stream().filter(requests::containsKey).toList();
     Map<List<String>, String> shown = new HashMap<>(TrueUpdates.shownBy(type, siblings.state()));
     String count = shown.remove(TrueUpdates.COUNTER);
-    String sum = increments.count(Set.copyOf(known)).orElse(null);
+    String sum = increments.count(Set.copyOf(versions)).orElse(null);
     if (!Objects.equals(count, sum)) return Optional.of("the count " + count + ", not " + sum);
     List<ClientRequest> all = known.stream().map(requests::get).distinct().toList();
     for (List<String> path : paths(all, shown)) {

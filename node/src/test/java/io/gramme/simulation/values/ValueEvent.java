@@ -14,6 +14,12 @@ public enum ValueEvent {
   EXCUSED_WRITES,
   /** Reads that had to return all acknowledged writes, by I5. */
   FRESH_READS,
+  /** Those of them that fallbacks could have answered. */
+  FRESH_READS_BESIDE_HINTS,
+  /** Writes that had to win over the earlier ones of a majority, by I8. */
+  ORDERED_WRITES,
+  /** Versions with a time that an origin has raised. */
+  RAISED_WRITES,
   CHECKED_REAPS,
   /** Results that queries had to return, by I9. */
   PROMISED_RESULTS,

@@ -60,6 +60,12 @@ public record ValueFault(String pattern, List<Fault> faults) {
     add(PlantedFault.IGNORE_SUSPECTED_NODES, "a read fails although .*", Fault.SUSPECT);
     add(PlantedFault.IGNORE_FORMER_REPLICAS, "I7: .*", Fault.SUSPECT, Fault.CHANGE_N_VAL);
     add(PlantedFault.REPEAT_INCREMENTS, "I8: .* has an increment that was applied before");
+    add(
+        PlantedFault.REPLICAS_HIDE_LATER_TIMES,
+        "I8: .* although majorities .*",
+        Fault.SKEW_CLOCK,
+        Fault.DISTRUST,
+        Fault.ISOLATE);
     add(PlantedFault.EACH_COPY_HAS_ITS_OWN_IDENTITY, "I8: .*");
     add(
         PlantedFault.CHECK_DELETED_SIBLINGS_SEPARATELY,

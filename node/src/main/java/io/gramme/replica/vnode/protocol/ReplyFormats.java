@@ -1,6 +1,7 @@
 package io.gramme.replica.vnode.protocol;
 
 import com.google.common.collect.Iterables;
+import io.gramme.core.causality.LaterWrite;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.codec.ByteReader;
@@ -38,6 +39,7 @@ import io.gramme.replica.vnode.protocol.VoteProtocol.Outbid;
 import io.gramme.replica.vnode.protocol.VoteProtocol.Promised;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -79,7 +81,14 @@ final class ReplyFormats {
             (request, from, in) ->
                 new DigestRead(request, from, in.readLong(), in.isAtEnd() ? 0 : in.readVarLong())),
         format(
-            "s", Stored.class, (it, out) -> {}, (request, from, in) -> new Stored(request, from)),
+            "s",
+            Stored.class,
+            (it, out) -> it.later().ifPresent(later -> later.writeTo(out)),
+            (request, from, in) ->
+                new Stored(
+                    request,
+                    from,
+                    in.isAtEnd() ? Optional.empty() : Optional.of(LaterWrite.readFrom(in)))),
         format(
             "p",
             Promised.class,

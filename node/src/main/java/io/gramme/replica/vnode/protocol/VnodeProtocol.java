@@ -1,6 +1,7 @@
 package io.gramme.replica.vnode.protocol;
 
 import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.LaterWrite;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
@@ -17,6 +18,7 @@ import io.gramme.platform.wire.WireMessage;
 import io.gramme.reactor.ShortCommand;
 import io.gramme.storage.commit.WriteFailure;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongPredicate;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -392,8 +394,17 @@ public interface VnodeProtocol {
    */
   record LaterVersionFound(long request, NodeId from, HybridTime time) implements Reply {}
 
-  /** The versions are stored with the requested durability. */
-  record Stored(long request, NodeId from) implements Reply {}
+  /**
+   * The versions are stored with the requested durability.
+   *
+   * @param later what the replica keeps in place of a client's write, because of its time
+   */
+  record Stored(long request, NodeId from, Optional<LaterWrite> later) implements Reply {
+
+    public Stored(long request, NodeId from) {
+      this(request, from, Optional.empty());
+    }
+  }
 
   record Refused(long request, NodeId from, Reason why) implements Reply {}
 

@@ -45,12 +45,17 @@ public record ReadProgress(
    * The answer of one node.
    *
    * @param isPrimary whether the node is a primary of the key
-   * @param isCounted whether "not found" counts: the replica is verified, or it returned versions
+   * @param isVerified whether the node is a primary that has lost no data
    */
-  record Answer(NodeId from, Siblings found, boolean isPrimary, boolean isCounted) {
+  record Answer(NodeId from, Siblings found, boolean isPrimary, boolean isVerified) {
+
+    /** Whether the answer proves anything. */
+    boolean isCounted() {
+      return isVerified || !found.isEmpty();
+    }
 
     boolean foundNothing() {
-      return isCounted && found.isEmpty();
+      return isVerified && found.isEmpty();
     }
   }
 
@@ -105,10 +110,9 @@ public record ReadProgress(
     int slot = plan.primaries().indexOf(from);
     if (slot < 0) return fallbackResponded(from, found);
     if (hasAnswered(from)) return this;
-    boolean isCounted = isVerified || !found.isEmpty();
     boolean counts = !found.isEmpty() || isVerified && plan.notfoundOk();
     return with(counts ? tally.agree(slot, false) : tally.fail(slot))
-        .with(new Answer(from, found, true, isCounted));
+        .with(new Answer(from, found, true, isVerified));
   }
 
   /** Adds a digest. It counts only after it is resolved. */
@@ -156,7 +160,7 @@ public record ReadProgress(
     if (found.isEmpty()) return withFallbackAnswer(from).with(tally.fallbackFails(slot));
     return withFallbackAnswer(from)
         .with(tally.fallbackAgrees(slot, false))
-        .with(new Answer(from, found, false, true));
+        .with(new Answer(from, found, false, false));
   }
 
   /** Records that a node rejected the request or is down. It is not asked again. */
@@ -223,7 +227,7 @@ public record ReadProgress(
     return Step.to(progress, effects).and(ReadProgress::requestUnresolved);
   }
 
-  /** Stops to wait for all primaries before "not found", because the timeout has passed. */
+  /** Stops to wait for primaries that the quorum does not need, because they are late. */
   ReadProgress withoutWaitingForAll() {
     return new ReadProgress(
         plan.waitingForAll(false),
@@ -232,8 +236,20 @@ public record ReadProgress(
         digests,
         fallbacks,
         ringChanged,
-        reach,
+        reach.withLate(Set.copyOf(plan.primaries())),
         fallbacksTried);
+  }
+
+  /** Whether verified primaries alone can soon reach the quorum, for which others have counted. */
+  boolean awaitsPrimaries() {
+    return tally.awaitsPrimaries(
+        this::isVerified, slot -> reach.isPrompt(plan.primaries().get(slot)));
+  }
+
+  private boolean isVerified(int slot) {
+    NodeId primary = plan.primaries().get(slot);
+    for (Answer answer : answers) if (answer.from().equals(primary)) return answer.isVerified();
+    return false;
   }
 
   /**

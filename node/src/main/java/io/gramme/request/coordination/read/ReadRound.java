@@ -30,6 +30,9 @@ import java.util.function.BiFunction;
  * of them, and then the primaries that are only suspected to be down. No fallback replaces a
  * primary that knows a later ring than the plan.
  *
+ * <p>Versions from a fallback or an unverified replica end the read only if verified primaries
+ * cannot form the quorum, or are late.
+ *
  * <p>With a token, the round stays in {@code Gathering} until its {@link TokenSearch} is over.
  * {@link AskingHolders} may precede that state. The read of a batch begins in {@link AskingQuorum}.
  */
@@ -163,6 +166,8 @@ public sealed interface ReadRound
     @Override
     public Step<ReadRound, ReadEffect> onDeadline() {
       if (progress.tally().shortfall().isEmpty()) {
+        if (progress.awaitsPrimaries())
+          return evaluate(Step.to(progress.withoutWaitingForAll())).and(ReadRound::onDeadline);
         Optional<Refusal> ofFormer = progress.shortfallOfFormer();
         if (ofFormer.isPresent()) return refuse(ofFormer.get());
         if (!progress.plan().awaited().isNone()) return refuse(TokenSearch.of(progress).refusal());
@@ -183,7 +188,7 @@ public sealed interface ReadRound
 
     private Step<ReadRound, ReadEffect> evaluate() {
       return switch (progress.tally().status()) {
-        case REACHED -> reply();
+        case REACHED -> progress.awaitsPrimaries() ? Step.to(this) : reply();
         case OUT_OF_REACH -> outOfReach();
         case PENDING -> mayGiveUp() ? notFound() : Step.to(this);
       };

@@ -18,6 +18,7 @@ import java.util.function.BooleanSupplier;
  * @param hintGrace time after the deadline of a write in which its hints are still stored
  * @param tombstoneGrace minimum age of a reaped version
  * @param hasFailingDisk whether writes to the disk of this node fail or hang now
+ * @param writesFormat6 whether this node may send what version 0.6.0 cannot read
  */
 public record CoordinationSettings(
     NodeId self,
@@ -29,4 +30,5 @@ public record CoordinationSettings(
     Duration suspicionTimeout,
     Duration hintGrace,
     Duration tombstoneGrace,
-    BooleanSupplier hasFailingDisk) {}
+    BooleanSupplier hasFailingDisk,
+    BooleanSupplier writesFormat6) {}

@@ -198,6 +198,7 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
       NodeSettings.Requests settings,
       Duration tombstoneGrace,
       BooleanSupplier hasFailingDisk,
+      BooleanSupplier writesFormat6,
       Lateness lateness) {}
 
   private final Dependencies dependencies;
@@ -233,7 +234,8 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
                 Suspicions.TIMEOUT,
                 HINT_GRACE,
                 dependencies.tombstoneGrace(),
-                dependencies.hasFailingDisk()),
+                dependencies.hasFailingDisk(),
+                dependencies.writesFormat6()),
             new ChangeLimits(settings.inFlightLimit(), settings.bytesInFlightLimit()),
             new RunningRequests.Clocks(node.wallMillis(), System::nanoTime, identities(node)),
             new Children(),
@@ -374,9 +376,15 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
   /** The actors of requests are children of this one. */
   private final class Children implements RequestActors<ActorRef<RequestEvent>> {
 
+    private final ActorRef<Command> self = getContext().getSelf();
+
+    @Override
+    public void submit(Write write) {
+      self.tell(write);
+    }
+
     @Override
     public ActorRef<RequestEvent> start() {
-      ActorRef<Command> self = getContext().getSelf();
       ActorRef<RequestEvent> actor =
           getContext().spawnAnonymous(RequestActor.create(it -> self.tell(new RequestEnded(it))));
       getContext().watchWith(actor, new ActorStopped(actor));

@@ -12,6 +12,9 @@ public interface RequestActors<A> {
   /** Delivers an event later, in the order of the calls. */
   void tell(A actor, RequestEvent event);
 
+  /** Passes a write to {@link RunningRequests#onWrite} later. Any thread calls it. */
+  void submit(Coordinators.Write write);
+
   /** Stops an actor without a request. */
   void stop(A actor);
 }

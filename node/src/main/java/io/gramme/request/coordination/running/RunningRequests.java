@@ -62,6 +62,7 @@ public final class RunningRequests<A> {
   private final Clocks clocks;
   private final ClockGuard clockGuard;
   private final RequestActors<A> actors;
+  private final RaisingWrites raising;
   private final NodeStats stats;
   private final RequestLimiter limiter;
   private final PeerByteBudget budget;
@@ -95,6 +96,7 @@ public final class RunningRequests<A> {
     this.clocks = clocks;
     this.actors = actors;
     this.stats = stats;
+    raising = new RaisingWrites(settings.writesFormat6(), clocks.nanos(), actors::submit);
     clockGuard = new ClockGuard(clocks.identities().clock().time());
     requestsLimit = limits.requestsInFlightLimit();
     limiter = new RequestLimiter(requestsLimit, limits.bytesInFlightLimit());
@@ -137,8 +139,10 @@ public final class RunningRequests<A> {
         clockGuard.rejects(write.plan().payload())
             ? Optional.of(ClockGuard.DISPUTED)
             : clocks.identities().refusal(write.plan(), write.queued());
-    if (wrongTime.isPresent()) {
-      write.callback().accept(new WriteOutcome.Refused(wrongTime.get()));
+    boolean isRaised = write.plan().identity().isRaised();
+    if (wrongTime.isPresent() || isRaised && !settings.writesFormat6().getAsBoolean()) {
+      Refusal why = isRaised ? new Refusal.OutcomeUnknown() : wrongTime.orElseThrow();
+      write.callback().accept(new WriteOutcome.Refused(why));
       return;
     }
     Reach reach = router.reachFor(Work.WRITE);
@@ -157,7 +161,7 @@ public final class RunningRequests<A> {
         candidates,
         RequestTimeouts.ofClient(write.timeout(), replicaTimeoutOf(plan), nowMillis()),
         write.trace(),
-        write.callback(),
+        raising.callbackOf(write, plan),
         write.startNanos());
   }
 

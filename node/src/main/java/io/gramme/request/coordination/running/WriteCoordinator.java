@@ -131,12 +131,15 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
       apply(round.onLaterVersion(identities.after(later.time())));
       return;
     }
-    times.ifPresent(it -> it.responded(reply.from()));
+    times.ifPresent(all -> all.responded(reply.from()));
     if (reply instanceof VnodeProtocol.VersionCreated created) {
       waits.endFirstStep(reply.from());
       apply(round.onVersionCreated(created.siblings(), reach));
-    } else if (reply instanceof VnodeProtocol.Stored) {
-      apply(round.onStored(reply.from()));
+    } else if (reply instanceof VnodeProtocol.Stored it) {
+      apply(
+          it.later().isEmpty()
+              ? round.onStored(it.from())
+              : round.onStored(it.from(), it.later().get()));
     }
   }
 

@@ -1,5 +1,7 @@
 package io.gramme.request.coordination.write;
 
+import io.gramme.core.causality.Context;
+import io.gramme.core.causality.LaterWrite;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.machine.Step;
 import io.gramme.core.model.Durability;
@@ -9,11 +11,13 @@ import io.gramme.core.quorum.Tally.PrimaryState;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import io.gramme.request.coordination.Reach;
 import io.gramme.request.coordination.Refusal;
+import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.request.coordination.WritePlan;
 import io.gramme.request.coordination.write.ReplicaWrite.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The replication of a new version (Dynamo §4.6, hinted handoff): one {@link ReplicaWrite} for each
@@ -41,6 +45,7 @@ import java.util.Optional;
  *     the local hint buffer did not respond
  * @param holder the node that the client's token must name, because it may have the only copy: this
  *     one once it has stored the version, and until then the first fallback that has
+ * @param later what primaries keep in place of the version; at most one for each
  */
 record ReplicationProgress(
     WritePlan plan,
@@ -51,7 +56,8 @@ record ReplicationProgress(
     Reach reach,
     int fallbacksTried,
     int hintSlot,
-    Optional<NodeId> holder) {
+    Optional<NodeId> holder,
+    List<LaterWrite> later) {
 
   private static final int NONE = -1;
 
@@ -77,7 +83,7 @@ record ReplicationProgress(
     Tally tally = isPrimary ? plan.newTally() : plan.newTally().askFallback(createdSlot);
     ReplicationProgress empty =
         new ReplicationProgress(
-            plan, self, siblings, tally, List.of(), reach, 0, NONE, Optional.empty());
+            plan, self, siblings, tally, List.of(), reach, 0, NONE, Optional.empty(), List.of());
     Update update = empty.new Update();
     for (NodeId primary : primaries)
       update.writes.add(new ReplicaWrite(primary, State.PRIMARY_SENT, List.of()));
@@ -108,6 +114,29 @@ record ReplicationProgress(
     if (from.equals(self)) update.localHintStored();
     else update.stored(from, plan.durabilityOfOthers());
     return update.toStep();
+  }
+
+  /** A primary keeps another write in place of the version. */
+  ReplicationProgress with(NodeId from, LaterWrite write) {
+    int slot = plan.primaries().indexOf(from);
+    if (slot < 0 || tally.slots().get(slot).state() == PrimaryState.AGREED) return this;
+    List<LaterWrite> more = new ArrayList<>(later);
+    more.add(write);
+    return new ReplicationProgress(
+        plan, self, siblings, tally, writes, reach, fallbacksTried, hintSlot, holder, more);
+  }
+
+  /** The outcome once the quorum is reached. */
+  WriteOutcome written() {
+    return new WriteOutcome.Written(
+        plan.policy().reconciliation().resolve(siblings).distinct(),
+        new Context(siblings.context(), holder.orElse(self).value()),
+        new Outranking(plan, siblings).requiredTime(later));
+  }
+
+  /** Whether primaries alone can soon reach the quorum, for which fallbacks have counted. */
+  boolean awaitsPrimaries() {
+    return tally.awaitsPrimaries(slot -> true, slot -> reach.isPrompt(plan.primaries().get(slot)));
   }
 
   /** This node has stored the version that it has created, as a primary or as a fallback. */
@@ -169,7 +198,7 @@ record ReplicationProgress(
     if (retried.status() == Tally.Status.OUT_OF_REACH) return Step.to(this);
     return Step.to(
         new ReplicationProgress(
-            plan, self, siblings, retried, writes, left, fallbacksTried, hintSlot, holder),
+            plan, self, siblings, retried, writes, left, fallbacksTried, hintSlot, holder, later),
         effects);
   }
 
@@ -179,7 +208,7 @@ record ReplicationProgress(
    * this node down.
    */
   Step<ReplicationProgress, WriteEffect> onTimeout() {
-    Update update = new Update();
+    Update update = with(reach.withLate(Set.copyOf(plan.primaries()))).new Update();
     for (int slot = 0; slot < writes.size(); slot++)
       if (isOpen(slot) && !update.sendToNextFallback(slot)) update.mustWait = true;
     return update.toStep();
@@ -222,7 +251,7 @@ record ReplicationProgress(
 
   private ReplicationProgress with(Reach next) {
     return new ReplicationProgress(
-        plan, self, siblings, tally, writes, next, fallbacksTried, hintSlot, holder);
+        plan, self, siblings, tally, writes, next, fallbacksTried, hintSlot, holder, later);
   }
 
   /** Collects the changes and effects of one input. */
@@ -400,7 +429,7 @@ record ReplicationProgress(
       if (mustWait) effects.add(new WriteEffect.StartTimeout());
       ReplicationProgress next =
           new ReplicationProgress(
-              plan, self, siblings, tally, writes, reach, fallbacksTried, hintSlot, holder);
+              plan, self, siblings, tally, writes, reach, fallbacksTried, hintSlot, holder, later);
       return Step.to(next, effects);
     }
   }

@@ -1,16 +1,16 @@
 package io.gramme.request.coordination.write;
 
-import io.gramme.core.causality.Context;
 import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.LaterWrite;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.machine.Step;
 import io.gramme.core.model.Durability;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.quorum.Tally;
 import io.gramme.replica.vnode.RecordRules;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import io.gramme.request.coordination.Reach;
-import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.request.coordination.WritePlan;
 import java.util.ArrayList;
@@ -70,6 +70,11 @@ public sealed interface WriteRound {
 
   /** A replica or a hint buffer stored the version. */
   Step<WriteRound, WriteEffect> onStored(NodeId from);
+
+  /** A replica has merged the version, and keeps another write in its place. */
+  default Step<WriteRound, WriteEffect> onStored(NodeId from, LaterWrite later) {
+    return Step.to(this);
+  }
 
   /** Another replica, or a hint buffer, rejected the copy that this node has sent it. */
   Step<WriteRound, WriteEffect> onRefused(NodeId from, Reason why);
@@ -175,25 +180,18 @@ public sealed interface WriteRound {
     @Override
     public Step<WriteRound, WriteEffect> onDeadline() {
       Step<WriteRound, WriteEffect> completed = new Completing(constants, progress, 0).onDeadline();
-      Refusal why = progress.refusal(progress.tally().shortfall());
-      return completed.after(new WriteEffect.Reply(new WriteOutcome.Refused(why)));
+      Optional<Tally.Shortfall> shortfall = progress.tally().shortfall();
+      return completed.after(
+          new WriteEffect.Reply(
+              shortfall.isEmpty()
+                  ? progress.written()
+                  : new WriteOutcome.Refused(progress.refusal(shortfall))));
     }
 
     Step<WriteRound, WriteEffect> evaluate() {
       return switch (progress.tally().status()) {
         case PENDING -> Step.to(this);
-        case REACHED ->
-            answer(
-                new WriteOutcome.Written(
-                    constants
-                        .plan()
-                        .policy()
-                        .reconciliation()
-                        .resolve(progress.siblings())
-                        .distinct(),
-                    new Context(
-                        progress.siblings().context(),
-                        progress.holder().orElse(constants.self()).value())));
+        case REACHED -> progress.awaitsPrimaries() ? Step.to(this) : answer(progress.written());
         case OUT_OF_REACH -> outOfReach();
       };
     }
@@ -288,6 +286,11 @@ public sealed interface WriteRound {
     @Override
     default Step<WriteRound, WriteEffect> onStored(NodeId from) {
       return apply(progress().onStored(from));
+    }
+
+    @Override
+    default Step<WriteRound, WriteEffect> onStored(NodeId from, LaterWrite later) {
+      return apply(progress().with(from, later).onStored(from));
     }
 
     @Override

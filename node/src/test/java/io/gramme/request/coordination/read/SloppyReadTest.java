@@ -10,6 +10,7 @@ import io.gramme.core.machine.Step;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.quorum.Requirement;
 import io.gramme.core.quorum.Tally.Need;
+import io.gramme.request.coordination.Reach;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.ReadPlan;
 import io.gramme.request.coordination.Refusal;
@@ -39,10 +40,48 @@ class SloppyReadTest extends ReadRoundFixture {
   }
 
   @Test
-  void countsHintsOfFallback() {
+  void waitsForPromptPrimaryInPlaceOfHint() {
+    step = ReadRound.begin(sloppy(2), Set.of(ANN, CAT, DAN));
+    answer(ANN, OLD);
+    askFallback(DAN, OLD);
+    assertThat(step.effects()).isEmpty();
+    answer(CAT, NEW);
+    assertThat(step.effects()).startsWith(found(NEW, ANN));
+  }
+
+  @Test
+  void waitsForPromptPrimaryInPlaceOfUnverifiedOne() {
+    step = ReadRound.begin(sloppy(2), Set.of(ANN, BOB, CAT));
+    answer(ANN, OLD);
+    step = step.next().onAnswer(BOB, OLD, false);
+    assertThat(step.effects()).isEmpty();
+    answer(CAT, NEW);
+    assertThat(step.effects()).startsWith(found(NEW, ANN));
+  }
+
+  @Test
+  void countsHintAtOnceIfPrimaryIsLate() {
+    step = ReadRound.begin(sloppy(2), new Reach(Set.of(ANN, CAT, DAN), Set.of(), Set.of(CAT)), ANN);
+    answer(ANN, OLD);
+    askFallback(DAN, NEW);
+    assertThat(step.effects()).containsExactly(foundAsHint(NEW, ANN, DAN));
+  }
+
+  @Test
+  void countsHintAtDeadline() {
     step = ReadRound.begin(sloppy(2), Set.of(ANN, CAT, DAN));
     answer(ANN, OLD);
     askFallback(DAN, NEW);
+    deadline();
+    assertThat(step.effects()).startsWith(foundAsHint(NEW, ANN, DAN));
+  }
+
+  @Test
+  void countsHintsOfFallbackAfterTimeout() {
+    step = ReadRound.begin(sloppy(2), Set.of(ANN, CAT, DAN));
+    answer(ANN, OLD);
+    askFallback(DAN, NEW);
+    timeoutEnds();
     assertThat(step.effects()).containsExactly(foundAsHint(NEW, ANN, DAN));
     answer(CAT, OLD);
     assertThat(step.effects())
@@ -55,7 +94,7 @@ class SloppyReadTest extends ReadRoundFixture {
     askFallback(DAN, OLD);
     answer(ANN, NEW);
     answer(CAT, NEW);
-    assertThat(step.effects()).isEmpty();
+    assertThat(step.effects()).containsExactly(found(NEW, DAN));
     assertThat(step.next()).isEqualTo(new Finished());
   }
 
@@ -164,6 +203,7 @@ class SloppyReadTest extends ReadRoundFixture {
   void countsValueOfUnverifiedReplica() {
     step = step.next().onAnswer(ANN, NEW, false);
     answer(BOB, NEW);
+    fail(CAT);
     assertThat(step.effects()).containsExactly(found(NEW, ANN));
   }
 

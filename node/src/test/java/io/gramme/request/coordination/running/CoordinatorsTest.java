@@ -106,6 +106,7 @@ class CoordinatorsTest {
                 SETTINGS,
                 Duration.ofMinutes(10),
                 () -> false,
+                () -> true,
                 new Lateness(() -> 0))));
   }
 

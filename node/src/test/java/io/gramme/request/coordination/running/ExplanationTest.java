@@ -349,7 +349,7 @@ class ExplanationTest {
     var rules = new RecordRules(20, 5, 1_000);
     return new ReplicaRouter(
         new CoordinationSettings(
-            ANN, rules, 1 << 20, 16 << 10, LONG, LONG, LONG, LONG, LONG, () -> false),
+            ANN, rules, 1 << 20, 16 << 10, LONG, LONG, LONG, LONG, LONG, () -> false, () -> true),
         reach,
         new ActorTransport(
             Map.of(ANN, vnodes.ref()::tell, BOB, vnodes.ref()::tell, CAT, vnodes.ref()::tell),

@@ -141,7 +141,8 @@ class MovingPartitionTest extends WriteRoundFixture {
     stored(EVE);
     assertThat(step.effects()).isEmpty();
     stored(CAT);
-    assertThat(step.effects()).containsExactly(WRITTEN);
+    timeoutEnds();
+    assertThat(step.effects()).contains(WRITTEN);
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.quorum.Requirement;
 import io.gramme.core.quorum.Tally.Need;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
+import io.gramme.request.coordination.Reach;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WritePlan;
 import io.gramme.request.coordination.write.WriteEffect.CreateHintedVersion;
@@ -44,10 +45,34 @@ class SloppyWriteTest extends WriteRoundFixture {
     created(Set.of(ANN, CAT, EVE));
     assertThat(step.effects()).containsExactly(sendHint(EVE, BOB), replicate(CAT), WAIT);
     stored(EVE);
-    assertThat(step.effects()).containsExactly(WRITTEN);
-    assertThat(step.next()).isInstanceOf(Completing.class);
+    assertThat(step.effects()).as("a prompt primary can complete the quorum").isEmpty();
     stored(CAT);
+    assertThat(step.effects()).containsExactly(WRITTEN);
     assertThat(step.next()).isEqualTo(new Finished());
+  }
+
+  @Test
+  void countsHintAtOnceIfPrimaryIsLate() {
+    step =
+        step.next().onVersionCreated(MADE, new Reach(Set.of(ANN, CAT, EVE), Set.of(), Set.of(CAT)));
+    stored(EVE);
+    assertThat(step.effects()).containsExactly(WRITTEN);
+  }
+
+  @Test
+  void countsHintAfterTimeout() {
+    created(Set.of(ANN, CAT, EVE));
+    stored(EVE);
+    timeoutEnds();
+    assertThat(step.effects()).contains(WRITTEN);
+  }
+
+  @Test
+  void countsHintAtDeadline() {
+    created(Set.of(ANN, CAT, EVE));
+    stored(EVE);
+    deadline();
+    assertThat(step.effects()).contains(WRITTEN);
   }
 
   @Test

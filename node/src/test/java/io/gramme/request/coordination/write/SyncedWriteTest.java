@@ -80,6 +80,7 @@ class SyncedWriteTest extends WriteRoundFixture {
     assertThat(step.effects()).containsExactly(new SendHint(DAN, ANN, MADE, SYNC), WAIT);
     stored(BOB);
     stored(DAN);
+    stored(CAT);
     assertThat(step.effects()).containsExactly(written(DAN));
   }
 
