@@ -125,8 +125,9 @@ class ConsistentTypeTest {
   void pausesInProportionToAttemptUntilTimeout() {
     Contention contention = new Contention(Duration.ofSeconds(2), Duration.ofSeconds(15));
     Duration attempt = Duration.ofMillis(10);
+    assertThat(contention.pause(attempt, Duration.ZERO, 0.5)).contains(Duration.ofMillis(40));
     assertThat(contention.pause(attempt, Duration.ofSeconds(14), 0.5))
-        .contains(Duration.ofMillis(20));
+        .contains(Duration.ofMillis(5));
     assertThat(contention.pause(Duration.ofSeconds(5), Duration.ofSeconds(5), 1))
         .contains(Duration.ofSeconds(2));
     assertThat(contention.pause(attempt, Duration.ofSeconds(15), 0)).isEmpty();
