@@ -46,7 +46,7 @@ record Rotation(Admin admin, NodeTls tls, KeyClient client, RingSigner signer, E
     RingKeys own = signer.keys();
     RingKeys next = own.stage() == RingKeys.Stage.ONE ? own.next() : own;
     String done =
-        "The members trust a new ring key beside the old one. Give all clients the output of: %s ca\nThen: %s secure rotate --finish"
+        "The reachable members trust a new ring key beside the old one. Give all clients the output of: %s ca\nThen: %s secure rotate --finish"
             .formatted(Installation.PROGRAM, Installation.PROGRAM);
     return then(spread(next, members), () -> completedStage(AdminResult.done(done)));
   }

@@ -160,7 +160,7 @@ public final class SteppedNodeLevels implements NodeLevels {
       if (view.peers().isReachable(member) && !hasAdopted(member, changed))
         missing.add(member.value());
     return missing.isEmpty()
-        ? AdminResult.done("all members apply the level")
+        ? AdminResult.done("all reachable members apply the level")
         : new AdminResult.NoAnswer(String.join(", ", missing));
   }
 
