@@ -45,6 +45,10 @@ public final class ValueClients implements Clients {
     this.cluster = new Cluster(world, scenario);
     this.workload = new Workload(scenario, world.timeline);
     world.observe(new Recorder(cluster));
+    boolean isOfTimes =
+        world.has(PlantedFault.NONE) || world.has(PlantedFault.REPLICAS_HIDE_LATER_TIMES);
+    if (isOfTimes && world.scenario.maxClockErrorMillis > 0)
+      world.observe(new LaggingPrimary(cluster));
     if (!world.has(PlantedFault.NONE)) world.observe(new FaultyReplicas(cluster));
   }
 

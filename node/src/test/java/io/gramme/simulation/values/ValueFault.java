@@ -64,8 +64,7 @@ public record ValueFault(String pattern, List<Fault> faults) {
         PlantedFault.REPLICAS_HIDE_LATER_TIMES,
         "I8: .* although majorities .*",
         Fault.SKEW_CLOCK,
-        Fault.DISTRUST,
-        Fault.ISOLATE);
+        Fault.DISTRUST);
     add(PlantedFault.EACH_COPY_HAS_ITS_OWN_IDENTITY, "I8: .*");
     add(
         PlantedFault.CHECK_DELETED_SIBLINGS_SEPARATELY,
