@@ -31,6 +31,9 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
   private static final Refusal EXHAUSTED =
       new Refusal.NoMajority("the request has no time or no attempt left");
 
+  /** The longest pause for an enrolment grows by this time with each attempt. */
+  private static final Duration ENROLMENT_PAUSE = Duration.ofMillis(200);
+
   static Step<ConsensusRound, ConsensusEffect> begin(
       ConsensusProgress progress, Attempt attempt, Now now) {
     int required =
@@ -57,7 +60,7 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
   @Override
   public Step<ConsensusRound, ConsensusEffect> onTimeout(Now now) {
     Votes votes = phase.votes();
-    return votes.isGranted() ? decide(now, false) : Idle.failed(progress, votes, now);
+    return votes.isGranted() ? decide(now, false) : failed(now);
   }
 
   @Override
@@ -73,8 +76,28 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
   private Step<ConsensusRound, ConsensusEffect> evaluate(Now now) {
     Votes votes = phase.votes();
     if (votes.isGranted()) return decide(now, true);
-    if (votes.hasFailed()) return Idle.failed(progress, votes, now);
+    if (votes.hasFailed()) return failed(now);
     return votes.isOutdated() ? grace(now) : Step.to(this);
+  }
+
+  /**
+   * A conditional write waits for an enrolment, which ends each transfer. While a replica is down,
+   * no enrolment can end.
+   */
+  private Step<ConsensusRound, ConsensusEffect> failed(Now now) {
+    Votes votes = phase.votes();
+    boolean waits =
+        attempt.operation() instanceof KeyOperation.Conditional
+            && votes.has(Vote.Denied.NOT_ENROLLED)
+            && !votes.has(Vote.Denied.DOWN)
+            && !votes.isWorthRetry()
+            && progress.canRetry(now.nanos());
+    if (!waits) return Idle.failed(progress, votes, now);
+    long nanos =
+        Math.min(
+            ENROLMENT_PAUSE.toNanos() * progress.attempts(),
+            (progress.endNanos() - now.nanos()) / 2);
+    return Step.to(new Idle(progress), new Retry(Duration.ofNanos(nanos), false));
   }
 
   /**

@@ -109,6 +109,16 @@ class ConditionalRoundTest {
   }
 
   @Test
+  void waitsForEnrolmentUnlessReplicaIsDown() {
+    RoundFixture round = write(IF_MATCH).attempt(5).vote(Vote.Denied.NOT_ENROLLED, A, B);
+    assertThat(round.decision()).isEmpty();
+    assertThat(round.attempt(7).vote(copied(BASE), A, B).proposals()).hasSize(1);
+
+    round = write(IF_MATCH).attempt(5).vote(Vote.Denied.NOT_ENROLLED, A).vote(Vote.Denied.DOWN, B);
+    assertThat(round.decision()).containsInstanceOf(Decision.Refused.class);
+  }
+
+  @Test
   void needsMajoritiesOfVotersAndOfBucket() {
     RoundFixture round = write(IF_MATCH);
     round.replicas =
