@@ -61,11 +61,15 @@ record PeerTable(
         .withoutRejected();
   }
 
-  /** Rejects the nodes that cannot read format 6. */
+  /**
+   * Rejects the nodes that cannot read format 6, from their next answer on. The last answer of the
+   * last upgraded node can still be that of its earlier version.
+   */
   PeerTable inFormat6() {
-    return writesFormat6
-        ? this
-        : new PeerTable(endpoints, addresses, lastAnswers, true).withoutRejected();
+    if (writesFormat6) return this;
+    SortedMap<NodeId, ProbeAnswer> known = new TreeMap<>(lastAnswers);
+    known.values().removeIf(it -> !refusal(it).equals(it.refusal(endpoints.identity(), true)));
+    return new PeerTable(endpoints, addresses, Collections.unmodifiableSortedMap(known), true);
   }
 
   private PeerTable withoutRejected() {
@@ -142,14 +146,12 @@ record PeerTable(
 
   /** The reasons why {@code later} rejects nodes, unless this table has them too. */
   List<String> newRefusals(PeerTable later) {
-    boolean hasSameRules =
-        endpoints.identity().equals(later.endpoints.identity())
-            && writesFormat6 == later.writesFormat6;
+    boolean hasSameRing = endpoints.identity().equals(later.endpoints.identity());
     List<String> reasons = new ArrayList<>();
     later.lastAnswers.forEach(
         (id, answer) -> {
           Optional<ProbeAnswer> before = Optional.ofNullable(lastAnswers.get(id));
-          if (hasSameRules && before.filter(answer::equals).isPresent()) return;
+          if (hasSameRing && before.filter(answer::equals).isPresent()) return;
           Optional<String> reason = later.refusal(answer);
           if (!reason.equals(before.flatMap(this::refusal))) reason.ifPresent(reasons::add);
         });

@@ -110,10 +110,13 @@ class PeerTableTest {
   void rejectsLastReleaseAfterSwitchToFormat6() {
     PeerTable before =
         TABLE.answered(at(answer(BOB, 5)), 5).answered(at(answer(CAT, 5, RingId.NONE, "0.7.0")), 5);
-    PeerTable after = before.inFormat6();
+    PeerTable switched = before.inFormat6();
+    PeerTable after = switched.answered(at(answer(BOB, 5)), 6);
 
+    assertThat(peers(switched)).containsExactlyInAnyOrder(BOB, CAT);
+    assertThat(before.newRefusals(switched)).isEmpty();
     assertThat(peers(after)).containsExactly(CAT);
-    assertThat(before.newRefusals(after))
+    assertThat(switched.newRefusals(after))
         .containsExactly(
             "node bob has version 0.6.0, which cannot read format 6 of this ring: upgrade it to 0.7.0 or later");
   }
