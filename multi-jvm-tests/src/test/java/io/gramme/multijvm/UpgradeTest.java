@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,9 +17,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Upgrades a ring of the latest release node by node under load. Then each node goes back: one
- * under load, one with hints on its disk, and one while the ring enforces grants. Each version
- * reads the data, journals, messages and HTTP responses of the other.
+ * Upgrades all nodes but one of a ring of the latest release under load. Then each node goes back:
+ * one under load, one with hints on its disk, and one while the ring enforces grants. Each version
+ * reads the data, journals, messages and HTTP responses of the other. After the upgrade of all
+ * nodes, none can go back.
  */
 @Tag("upgrade")
 @Tag("long-form")
@@ -65,13 +67,15 @@ class UpgradeTest {
   void losesNothingWhileNodesAreUpgradedAndGoBack() throws IOException {
     fillRelease();
     try (Registers registers = Registers.begin("upgrade", JVMS.all());
-        ClientProgram program = ClientProgram.begin("upgraded-program", JVMS.all())) {
+        ClientProgram program = ClientProgram.begin("upgraded-program", JVMS.all());
+        var conditions = new ConditionalLoad("conditions", third.client())) {
       upgrade.replace(first, thisVersion, registers, program);
+      conditions.moveTo(first.client());
       checkWithFirstUpgraded();
       upgrade.replace(second, thisVersion, registers, program);
-      upgrade.replace(third, thisVersion, registers, program);
-      checkWithAllUpgraded();
+      checkWithTwoUpgraded();
       upgrade.replace(second, released, registers, program);
+      conditions.awaitMore();
       checkWithSecondBack();
       program.closeAndCheck(JVMS.all());
       registers.closeAndCheck(JVMS);
@@ -79,7 +83,9 @@ class UpgradeTest {
     goBackWithHints();
     goBackWhileGrantsAreEnforced();
     goBackWithFeed();
+    upgradeAll();
     for (NodeProcess node : JVMS.all()) node.assertReadsAllMessages();
+    assertNoWayBack();
   }
 
   private void fillRelease() {
@@ -87,6 +93,7 @@ class UpgradeTest {
     allowReadsOfReplicas();
     // The release has this value by default, and must store it as a choice all the same.
     new Operator(first).run("props", "unsynced", "gramme_durability=os");
+    new Operator(first).run("props", "single", "n_val=1");
     upgrade.fillJournals();
     write("released", third);
     indexed = IndexedKeys.write("indexed", third.client());
@@ -123,7 +130,7 @@ class UpgradeTest {
     declared.assertFoundBy(second.client(), 3);
   }
 
-  private void checkWithAllUpgraded() {
+  private void checkWithTwoUpgraded() {
     assertThat(first.client().properties("unsynced").get("gramme_durability")).isEqualTo("os");
     assertThat(first.client().properties("changed").get("gramme_durability")).isEqualTo("sync");
     upgrade.fillJournals();
@@ -204,6 +211,8 @@ class UpgradeTest {
    * queries find what the release has written.
    */
   private void goBackWhileGrantsAreEnforced() {
+    install(third, thisVersion);
+    JVMS.startAll();
     RingUser developer = operator.add(third, "developer", "\"get\",\"put\",\"delete\",\"index\"");
     operator.change(third, "{\"nodes\":\"require\"}");
     operator.change(third, "{\"clients\":\"require\"}");
@@ -226,10 +235,7 @@ class UpgradeTest {
   private void goBackWithFeed() {
     RingUser consumer =
         operator.add(third, "consumer", "\"get\",\"put\",\"list_keys\",\"set_bucket\"");
-    List<NodeProcess> behind = List.of(first, second);
-    behind.forEach(node -> install(node, thisVersion));
-    behind.forEach(NodeProcess::start);
-    behind.forEach(NodeProcess::awaitServing);
+    restart(first, thisVersion);
     FollowedKey.assertFollowed(consumer.at(third), consumer.at(first));
 
     install(first, released);
@@ -239,18 +245,59 @@ class UpgradeTest {
     FollowedKey.assertContinued(consumer.at(third), consumer.at(first), "read by the release");
   }
 
+  /** Conditions succeed while the nodes switch to format 6, also with one replica. */
+  private void upgradeAll() {
+    RingUser shop = operator.add(third, "shop", "\"get\",\"put\"");
+    try (var conditions = new ConditionalLoad("switching", shop.at(third))) {
+      restart(first, thisVersion);
+      conditions.awaitMore();
+      assertThat(List.of(first, third)).extracting(this::diskFormat).containsOnly(5);
+      install(second, thisVersion);
+      second.start();
+      second.awaitServing();
+      JVMS.all().forEach(this::awaitAllMembers);
+      try (var single = new ConditionalLoad("single", shop.at(first))) {
+        for (NodeProcess node : JVMS.all())
+          Waiting.that(node + " has format 6").until(() -> diskFormat(node).equals(6));
+        single.awaitMore();
+        conditions.awaitMore();
+      }
+    }
+    for (SampleUpdates each : updates) each.assertReadBy(readers.get(0).at(second));
+  }
+
+  private Object diskFormat(NodeProcess node) {
+    return ((Map<?, ?>) operator.at(node).object("/internal/self").get("formats")).get("disk");
+  }
+
+  private void assertNoWayBack() {
+    install(third, released);
+    third.start();
+    assertThat(third.jvm().exitCode()).isNotZero();
+    assertThat(third.jvm().lastLines())
+        .contains("has the disk format 6", "Use the version that wrote it");
+    third.install(thisVersion);
+    third.start();
+    third.awaitServing();
+    for (SampleUpdates each : updates) each.assertReadBy(readers.get(0).at(third));
+  }
+
   private void restart(NodeProcess node, NodeClasses version) {
     install(node, version);
     node.start();
     node.awaitServing();
     assertEnforces(node);
+    awaitAllMembers(node);
+    for (SampleUpdates each : updates) each.assertReadBy(readers.get(0).at(node));
+  }
+
+  private void awaitAllMembers(NodeProcess node) {
     StoreClient client = operator.at(node);
     Waiting.that(node + " reaches all members")
         .untilAsserted(
             () ->
                 assertThat(client.list("/admin/members"))
                     .allMatch(member -> Boolean.TRUE.equals(member.get("reachable"))));
-    for (SampleUpdates each : updates) each.assertReadBy(readers.get(0).at(node));
   }
 
   private void assertEnforces(NodeProcess node) {

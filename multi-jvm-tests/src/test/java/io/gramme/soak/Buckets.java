@@ -50,7 +50,6 @@ record Buckets(Nodes nodes) {
 
   /** Creates the types and properties, and waits until all members have them. */
   void create(List<Integer> members) throws InterruptedException {
-    // First, because their replicas need some seconds to enrol.
     for (String type : List.of(type(Key.Kind.CONSISTENT), "redis"))
       createType(members, type, "\"gramme_consistent\":true");
     for (Key.Kind kind : Key.Kind.ORDINARY) {

@@ -14,7 +14,7 @@ final class Run {
   /** Follows the creation of the first ring, so that each restore has a backup. */
   static final Step FIRST_BACKUP = new Step(Kind.BACKUP, "all", "a", 0);
 
-  /** A consistent type makes each new disk wait seconds for its votes. */
+  /** Most rings have no consistent type. */
   private static final int SEEDS_PER_CONSISTENT_TYPE = 3;
 
   private final long seed;
