@@ -286,8 +286,7 @@ final class Resize {
   /** The id of the plan excludes a change that someone stages meanwhile. */
   private Wait commit(Commit commit, NodeSession node) throws NodeUnreachableException {
     String change = commit.change();
-    if (lacksVotes(node))
-      return new Wait("replicas of consistent types enrol; status --cluster shows their progress");
+    if (lacksVotes(node)) return new Wait("replicas enrol; status --cluster shows their progress");
     Plan plan = read(node, RingCommands.PLAN, Plan.class);
     if (!plan.changes().equals(List.of(change))) return new Wait("a further change is staged");
     if (!plan.refusals().isEmpty()) return new Wait(String.join("; ", plan.refusals()));

@@ -30,7 +30,7 @@ class ResizeCommandTest {
   @ParameterizedTest
   @CsvSource({
     "1, 200, 0, n2 still delivers hints",
-    "0, 200, 1, replicas of consistent types enrol",
+    "0, 200, 1, replicas enrol",
     "0, 503, 0, after 0 s: the node at 127.0.0.1:1 rejects a request: busy. The same",
     "0, 200, 0, Warning: slow",
     "0, 200, 0, committed: n2 leaves"

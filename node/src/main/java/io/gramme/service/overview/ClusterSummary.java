@@ -142,7 +142,8 @@ record ClusterSummary(
         summary
             .map(known -> known.failing(known.views(cluster.members()).without(asked).conditions()))
             .orElse(FailingRequests.NONE),
-        summary.map(known -> known.failingWithout(asked)).orElse(FailingRequests.NONE));
+        summary.map(known -> known.failingWithout(asked)).orElse(FailingRequests.NONE),
+        summary.filter(known -> known.stopEndsMajority(asked, cluster.members())).isPresent());
   }
 
   private MemberOverview member(MemberReply member, MemberState state) {

@@ -289,8 +289,8 @@ public final class OverviewService implements Overview {
     BucketCatalog catalog = view.catalog().orElse(BucketCatalog.EMPTY);
     RingSummary summary =
         lastSummary
-            .filter(known -> known.isOf(ring, catalog, raised))
-            .orElseGet(() -> new RingSummary(ring, catalog, raised));
+            .filter(known -> known.isOf(ring, catalog, raised, view.writesFormat6()))
+            .orElseGet(() -> new RingSummary(ring, catalog, raised, view.writesFormat6()));
     lastSummary = Optional.of(summary);
     return summary;
   }

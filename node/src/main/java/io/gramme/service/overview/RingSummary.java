@@ -40,6 +40,7 @@ final class RingSummary {
 
   private final Ring ring;
   private final BucketCatalog catalog;
+  private final boolean writesFormat6;
   private final Map<NodeId, Double> ideal;
   private final List<String> owners;
   private final List<String> violations;
@@ -52,7 +53,11 @@ final class RingSummary {
   private final Map<NodeId, FailingRequests> unavoidable = new HashMap<>();
   private final Map<Set<NodeId>, ReplicaAvailability> availabilities = new HashMap<>();
 
-  RingSummary(Ring ring, BucketCatalog catalog, List<RaisedBucket> raised) {
+  /**
+   * @param writesFormat6 whether conditions in ordinary buckets need votes
+   */
+  RingSummary(Ring ring, BucketCatalog catalog, List<RaisedBucket> raised, boolean writesFormat6) {
+    this.writesFormat6 = writesFormat6;
     this.ring = ring;
     this.catalog = catalog;
     RingVersion version = ring.version();
@@ -73,7 +78,7 @@ final class RingSummary {
             quorums.failing(ring, healthy, entry -> !entry.isConsistent()),
             withoutEffect(catalog));
     votes =
-        catalog.hasConsistentTypes()
+        writesFormat6 || catalog.hasConsistentTypes()
             ? Optional.of(
                 new RingVotes(
                     ring,
@@ -95,8 +100,12 @@ final class RingSummary {
   }
 
   /** Whether this is the summary of the same objects. */
-  boolean isOf(Ring otherRing, BucketCatalog otherCatalog, List<RaisedBucket> raised) {
-    return ring == otherRing && catalog == otherCatalog && quorums.raised().equals(raised);
+  boolean isOf(
+      Ring otherRing, BucketCatalog otherCatalog, List<RaisedBucket> raised, boolean inFormat6) {
+    return writesFormat6 == inFormat6
+        && ring == otherRing
+        && catalog == otherCatalog
+        && quorums.raised().equals(raised);
   }
 
   Ring ring() {
@@ -128,9 +137,23 @@ final class RingSummary {
         availabilities.get(serving),
         failing(views.conditions()),
         buckets,
-        votes.map(all -> all.facts(views)).orElse(VoteFacts.NONE),
+        votes
+            .map(all -> all.facts(views, withoutMajority(views.conditions())))
+            .orElse(VoteFacts.NONE),
         awaited,
         new LostReplicas(ring, quorums).bucketsOf(members));
+  }
+
+  /** Whether a stop makes conditions fail that it would not if all other members were healthy. */
+  boolean stopEndsMajority(NodeId node, List<MemberState> members) {
+    Set<NodeId> others = new HashSet<>(ring.participants());
+    others.remove(node);
+    return withoutMajority(views(members).without(node).conditions())
+        > withoutMajority(Set.of(NodeConditions.healthy(others)));
+  }
+
+  private int withoutMajority(Set<NodeConditions> views) {
+    return writesFormat6 ? votes.orElseThrow().withoutMajority(views) : 0;
   }
 
   /** The requests that fail in any of these views. */

@@ -4,6 +4,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.TransferProgress;
 import io.gramme.documents.overview.MemberReport;
+import io.gramme.request.coordination.forecast.NodeConditions;
 import io.gramme.service.overview.findings.FailingRequests;
 import io.gramme.service.overview.findings.MemberState;
 import io.gramme.service.overview.findings.VoteFacts;
@@ -15,7 +16,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Compares the replicas that should vote in a ring with the reports of the members. Immutable. */
 final class RingVotes {
@@ -48,7 +51,7 @@ final class RingVotes {
     return all;
   }
 
-  /** A member that has no consistent type yet reports nothing about votes, and has none. */
+  /** A member that reports nothing about its votes has just started, or has none. */
   private Set<Integer> withoutVote(MemberState member) {
     MemberReport report = member.report();
     if (report.isEmpty()) return Set.of();
@@ -71,7 +74,21 @@ final class RingVotes {
         .sum();
   }
 
-  VoteFacts facts(MemberViews views) {
+  /** The number of partitions whose voters have no majority in one of these views. */
+  int withoutMajority(Set<NodeConditions> views) {
+    return (int)
+        IntStream.range(0, ring.partitions())
+            .filter(partition -> !views.stream().allMatch(view -> hasMajority(view, partition)))
+            .count();
+  }
+
+  private boolean hasMajority(NodeConditions view, int partition) {
+    Predicate<NodeId> counts = node -> view.votes(node, partition) && view.acceptsWrites(node);
+    return ring.groups(partition, ring.version().replicas()).stream()
+        .allMatch(group -> 2 * group.stream().filter(counts).count() > group.size());
+  }
+
+  VoteFacts facts(MemberViews views, int withoutMajority) {
     List<String> enrolling = new ArrayList<>();
     List<String> paused = new ArrayList<>();
     Set<Integer> partitions = new HashSet<>();
@@ -90,7 +107,8 @@ final class RingVotes {
           && some.stream().anyMatch(it -> isNew(it, node, TransferProgress.COMPLETE)))
         paused.add(member.id());
     }
-    return new VoteFacts(enrolling, partitions.size(), List.copyOf(awaited), paused, afterRemoval);
+    return new VoteFacts(
+        enrolling, partitions.size(), List.copyOf(awaited), paused, afterRemoval, withoutMajority);
   }
 
   /** A comparison includes the further replicas of buckets with a higher {@code n_val}. */

@@ -28,9 +28,13 @@ record ConsistentRisks(
       "acknowledged writes can be lost, two conditional writes can both succeed, and revisions can"
           + " repeat";
 
-  /** The plan with the problem and the warnings of consistent types. */
+  /**
+   * The plan with the problem and the warnings of consistent types. Without one, the loss of a
+   * majority is a warning: ordinary buckets accept the loss of writes that the removed nodes had
+   * alone.
+   */
   MembershipPlan checked() {
-    if (types.isEmpty()) return plan;
+    if (types.isEmpty()) return certainLoss().map(plan::withWarning).orElse(plan);
     return interruption()
         .map(plan::withWarning)
         .orElse(plan)
@@ -175,6 +179,7 @@ record ConsistentRisks(
   }
 
   private String subject() {
+    if (types.isEmpty()) return "conditional writes";
     return Plan.CONSISTENT_TYPES + " (" + Names.first(types) + ")";
   }
 }

@@ -52,7 +52,8 @@ class ClusterSummaryTest {
   }
 
   private static ClusterOverview document(MemberReply... members) {
-    return document(Optional.of(new RingSummary(RING, BucketCatalog.EMPTY, List.of())), members);
+    return document(
+        Optional.of(new RingSummary(RING, BucketCatalog.EMPTY, List.of(), false)), members);
   }
 
   private static ClusterOverview document(Optional<RingSummary> ring, MemberReply... members) {

@@ -117,7 +117,7 @@ class GoldenOverviewTest {
         new ClusterSummary(
                 ANN,
                 NOW,
-                ring.map(it -> new RingSummary(it, BucketCatalog.EMPTY, raised)),
+                ring.map(it -> new RingSummary(it, BucketCatalog.EMPTY, raised, false)),
                 List.of(replies),
                 StagedChanges.none(RingId.NONE),
                 CommandLine.DEFAULT)

@@ -34,6 +34,7 @@ final class Overviews {
 
   final Ring ring;
   BucketCatalog catalog = BucketCatalog.EMPTY;
+  boolean writesFormat6;
   private final Map<NodeId, Map<String, Object>> reports = new HashMap<>();
 
   Overviews(Ring ring) {
@@ -103,7 +104,7 @@ final class Overviews {
     return new ClusterSummary(
             new TreeSet<>(reports.keySet()).first(),
             NOW,
-            Optional.of(new RingSummary(ring, catalog, raised)),
+            Optional.of(new RingSummary(ring, catalog, raised, writesFormat6)),
             members,
             StagedChanges.none(RingId.NONE),
             CommandLine.DEFAULT)

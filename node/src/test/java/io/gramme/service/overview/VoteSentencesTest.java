@@ -13,6 +13,7 @@ import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
 import io.gramme.core.ring.TransferProgress;
 import io.gramme.core.ring.plan.PlanProblem;
+import io.gramme.documents.overview.ClusterOverview;
 import io.gramme.documents.overview.Problem;
 import io.gramme.documents.overview.Problem.Severity;
 import io.gramme.documents.overview.StopVerdict;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 class VoteSentencesTest {
 
   private static final String ENROLLING = "replicas_enrolling";
+  private static final List<String> FIVE = List.of("ann", "bob", "cat", "dan", "eve");
   private static final List<Integer> ALL =
       IntStream.range(0, Overviews.PARTITIONS).boxed().toList();
 
@@ -42,7 +44,41 @@ class VoteSentencesTest {
   }
 
   @Test
-  void statesNothingAboutVotesWithoutConsistentType() {
+  void healthyRingOfAnySizeHasNoNewProblemInFormat6() {
+    for (List<String> members : List.of(List.of("ann"), List.of("ann", "bob"), FIVE)) {
+      ClusterOverview before = Overviews.of(members.toArray(String[]::new)).document();
+      ClusterOverview after = inFormat6(members).document();
+      assertThat(after.headline()).isEqualTo(before.headline());
+      assertThat(after.problems()).isEqualTo(before.problems());
+      assertThat(after.stopCheck()).isEqualTo(before.stopCheck());
+    }
+  }
+
+  @Test
+  void statesWhereConditionsLackMajority() {
+    Overviews five = inFormat6(FIVE).down("eve");
+    assertThat(five.headline()).doesNotContain("Conditional");
+    assertThat(five.document().stopCheck().reasons())
+        .contains("Without ann, conditional writes fail for some keys.");
+    assertThat(five.down("dan").document().problems())
+        .anyMatch(it -> it.toString().contains("Conditional writes and renewals fail in"));
+
+    Overviews enrolling = inFormat6(FIVE.subList(0, 3)).withoutVote("bob", List.of(1)).down("cat");
+    assertThat(enrolling.headline())
+        .endsWith("Conditional writes and renewals fail in 1 partition.");
+    assertThat(enrolling.document().problems())
+        .noneMatch(it -> it.toString().contains("not affected"));
+  }
+
+  private static Overviews inFormat6(List<String> members) {
+    Overviews overviews = Overviews.of(members.toArray(String[]::new));
+    members.forEach(node -> overviews.withoutVote(node, List.of()));
+    overviews.writesFormat6 = true;
+    return overviews;
+  }
+
+  @Test
+  void statesNothingAboutVotesBeforeAnyRequestNeedsThem() {
     Overviews ordinary = Overviews.of("ann", "bob", "cat");
     assertThat(ordinary.document().problems()).isEmpty();
     assertThat(missingVotes(ordinary)).isEmpty();

@@ -91,6 +91,16 @@ class ConsistentRisksTest {
     assertThat(plan.risks()).singleElement().asString().contains("lose their guarantee");
   }
 
+  @Test
+  void onlyWarnsOfRemovedMajorityWithoutConsistentType() {
+    Plan plan =
+        plan(List.of(), List.of(ANN), new Change.ForceRemove(BOB), new Change.ForceRemove(CAT));
+
+    assertThat(plan.refusals()).isEmpty();
+    assertThat(plan.warnings())
+        .anyMatch(it -> it.startsWith("conditional writes would lose their"));
+  }
+
   /** BOB has lost its disk, and ANN may lack a write that BOB and CAT have acknowledged. */
   @Test
   void objectsToRemovalWhileAnotherReplicaDoesNotVote() {

@@ -30,7 +30,7 @@ public record NodeConditions(
     return new NodeConditions(reachable, Set.of(), Map.of(), Map.of());
   }
 
-  /** Whether a node responds, and votes on the consistent keys of a partition. */
+  /** Whether a node responds, and votes in a partition. */
   public boolean votes(NodeId node, int partition) {
     return reachable.contains(node)
         && !withoutVote.getOrDefault(node, Set.of()).contains(partition);

@@ -9,12 +9,13 @@ record ClientEffect(ClusterState cluster, RingHealth ring) {
   @Override
   public String toString() {
     FailingRequests failing = ring.failing();
+    String conditions = ring.votes().effect();
     if (failing.isEmpty())
-      return cluster.areClientsWell()
+      return cluster.areClientsWell() && conditions.isEmpty()
           ? "Clients are not affected: the other replicas have a quorum for every key."
-          : "The other replicas have a quorum for every key.";
+          : "The other replicas have a quorum for every key." + conditions;
     return failing.hasDefaultBuckets()
-        ? failing.toString()
-        : failing + " All other reads and writes have their quorum.";
+        ? failing + conditions
+        : failing + conditions + " All other reads and writes have their quorum.";
   }
 }

@@ -124,11 +124,11 @@ public record Findings(ClusterState cluster) {
         .orElse(new Repair(advice + " Show all members:", members));
   }
 
-  /** In the joint stage, consistent keys also need a majority of the new replicas. */
+  /** In the joint stage, consensus rounds also need a majority of the new replicas. */
   private String effectOfWaitingTransfers(String which) {
     RingHealth ring = cluster.ring().orElseThrow();
-    return ring.failing().hasConsistentTypes()
-        ? "New replicas vote on consistent keys only at the end of their transfer."
+    return ring.failing().hasConsistentTypes() || ring.votes().withoutMajority() > 0
+        ? "New replicas vote only at the end of their transfer." + ring.votes().effect()
         : NO_EFFECT + ": the previous replicas still serve " + which + " partitions.";
   }
 

@@ -38,6 +38,7 @@ public record Headline(ClusterState cluster) {
           + (isCertain ? "fail" : "can fail")
           + (failing.hasDefaultBuckets() ? "." : " in " + failing.names() + ".");
     }
+    if (ring.votes().withoutMajority() > 0 && !cluster.isNewRing()) return ring.votes().effect();
     if (ring.availability().incomplete() > 0 || cluster.serving() < cluster.members().size())
       return cluster.areClientsWell() ? " All keys can be read and written." : "";
     List<String> fewer = ring.buckets().fewerReplicas();

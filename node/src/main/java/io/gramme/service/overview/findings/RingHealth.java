@@ -12,7 +12,7 @@ import java.util.Set;
  * @param availability the available replicas of keys with the ring's number of replicas
  * @param failing the requests that fail now
  * @param buckets the facts that do not depend on the members
- * @param votes the replicas that do not vote on consistent keys
+ * @param votes the replicas that do not vote
  * @param awaited the ids of the members without which some transfer cannot end
  * @param lostBuckets the buckets that can have lost keys, by the ids of the members that lost data
  */

@@ -18,13 +18,15 @@ import java.util.function.ToLongFunction;
  * @param isSettled whether no partition moves
  * @param without the requests that fail without this member
  * @param unavoidable those that also fail if all other members are healthy
+ * @param endsMajority whether conditional writes fail without this member that would not then
  */
 public record StopCheck(
     ClusterState cluster,
     String node,
     boolean isSettled,
     FailingRequests without,
-    FailingRequests unavoidable) {
+    FailingRequests unavoidable,
+    boolean endsMajority) {
 
   /** The reasons against a stop; empty if there are none. */
   private List<String> reasons(List<String> passing) {
@@ -55,6 +57,7 @@ public record StopCheck(
       List<Problem> experienced, ToLongFunction<MemberState> hints) {
     List<String> reasons = new ArrayList<>();
     if (cluster.isStarting()) reasons.add(node + " is starting. Repeat this check.");
+    if (endsMajority) reasons.add("Without " + node + ", conditional writes fail for some keys.");
     if (!isSettled) reasons.add("Transfers are in progress.");
     for (MemberState member : cluster.members())
       addReasons(reasons, member, new Count(hints.applyAsLong(member), "hint"));

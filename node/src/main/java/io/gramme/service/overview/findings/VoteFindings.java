@@ -6,7 +6,7 @@ import io.gramme.documents.overview.Problem.Severity;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the reasons, beside members that are down, for which consistent keys lack votes. */
+/** Finds the reasons, beside members that are down, for which replicas lack votes. */
 record VoteFindings(ClusterState cluster, RingHealth ring) {
 
   private record Repair(String cause, String advice, String command) {}
@@ -29,12 +29,17 @@ record VoteFindings(ClusterState cluster, RingHealth ring) {
         votes.enrolling(),
         sinceMillis(votes),
         votes.sentence(),
-        repair.cause()
-            + (isFailing
-                ? "Consistent keys need the votes of a majority. " + new ClientEffect(cluster, ring)
-                : "Every consistent key has a majority, but a further failure can end that."),
+        repair.cause() + effect(votes),
         repair.advice(),
         cluster.commandLine().command(repair.command()));
+  }
+
+  private String effect(VoteFacts votes) {
+    if (ring.failing().hasConsistentTypes())
+      return "Consistent keys need the votes of a majority. " + new ClientEffect(cluster, ring);
+    return votes.withoutMajority() > 0
+        ? "Conditions need the votes of a majority." + votes.effect()
+        : "Every key has a majority, but a further failure can end that.";
   }
 
   private static Repair repair(VoteFacts votes) {

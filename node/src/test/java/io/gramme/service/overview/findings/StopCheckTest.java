@@ -21,7 +21,7 @@ class StopCheckTest {
   private static final MemberState BOB = member("bob", Condition.UP);
 
   private static StopCheck check(ClusterState cluster, RingHealth without) {
-    return new StopCheck(cluster, "ann", true, without.failing(), FailingRequests.NONE);
+    return new StopCheck(cluster, "ann", true, without.failing(), FailingRequests.NONE, false);
   }
 
   @Test
@@ -51,7 +51,8 @@ class StopCheckTest {
   @Test
   void publicReasonsAcceptFailuresOfEveryStop() {
     FailingRequests always = TWO_DOWN.failing();
-    assertThat(new StopCheck(cluster(WHOLE, ANN), "ann", true, always, always).publicReasons())
+    assertThat(
+            new StopCheck(cluster(WHOLE, ANN), "ann", true, always, always, false).publicReasons())
         .isEmpty();
   }
 
@@ -80,7 +81,12 @@ class StopCheckTest {
   void waitsForTransfers() {
     StopCheck moving =
         new StopCheck(
-            cluster(WHOLE, ANN, BOB), "ann", false, FailingRequests.NONE, FailingRequests.NONE);
+            cluster(WHOLE, ANN, BOB),
+            "ann",
+            false,
+            FailingRequests.NONE,
+            FailingRequests.NONE,
+            false);
     assertThat(moving.verdict().reasons()).containsExactly("Transfers are in progress.");
   }
 
