@@ -49,10 +49,13 @@ record Outranking(WritePlan plan, Siblings created) {
         .map(HybridTime::next);
   }
 
-  /** The dots of other copies are unknown, but a past that has one of them has its time. */
+  /**
+   * The dots of other copies are unknown, but each of them, and a past that has one, has its time.
+   * A write that is raised above its own copy would undo a conditional write on that copy.
+   */
   private boolean mayHaveRead(LaterWrite later, Siblings own) {
     return plan.identity().isRepeat()
-        ? later.past().latestTime().compareTo(time()) >= 0
+        ? later.time().equals(time()) || later.past().latestTime().compareTo(time()) >= 0
         : own.versions().stream().anyMatch(it -> later.past().covers(it.dot()));
   }
 

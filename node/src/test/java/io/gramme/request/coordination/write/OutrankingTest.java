@@ -70,6 +70,14 @@ class OutrankingTest extends WriteRoundFixture {
   }
 
   @Test
+  void raisesNoRepeatAboveItsOwnCopy() {
+    LocalRecord one = write(LocalRecord.NONE, MILK, SLOW.repeated());
+    LocalRecord other = write(LocalRecord.NONE, MILK, SLOW.repeated());
+    assertThat(required(MILK, SLOW.repeated(), one, other)).isEmpty();
+    assertThat(required(MILK, SLOW.repeated(), other, one)).isEmpty();
+  }
+
+  @Test
   void raisesRegisterAndCountsIncrementOnce() {
     LocalRecord fast = write(LocalRecord.NONE, assignment(NAME, "fast"), at(50));
     LocalRecord own = write(LocalRecord.NONE, VISIT, SLOW);
