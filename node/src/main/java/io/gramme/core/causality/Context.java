@@ -23,9 +23,12 @@ public record Context(VersionVector seen, String fastest) {
   private static final int FORMAT = 1;
   private static final int CHECKSUM_BYTES = 4;
 
-  /** Whether both contexts cover the same versions. */
+  /**
+   * Whether both contexts cover the same versions. A request entry can name a dot that is pruned,
+   * which not even its own context covers.
+   */
   public boolean hasSameVersionsAs(Context other) {
-    return seen.covers(other.seen) && other.seen.covers(seen);
+    return seen.covers(other.seen.withoutRequests()) && other.seen.covers(seen.withoutRequests());
   }
 
   /** The context as bytes. */

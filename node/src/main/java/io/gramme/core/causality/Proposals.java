@@ -125,6 +125,14 @@ public final class Proposals {
     return isProposal(version) ? version.dot().counter() : version.past().counterOf(WRITER_ID);
   }
 
+  /** Whether a write with this context would supersede a version. */
+  public static boolean isCovered(Version version, VersionVector context) {
+    return context.covers(version.dot())
+        && (context.counterOf(WRITER_ID) == version.dot().counter()
+            || !isProposal(version)
+            || context.covers(version.lineage().heads()));
+  }
+
   /** A past that names the proposal itself has seen its heads, even if they are pruned since. */
   static boolean supersedes(Version later, Version proposal) {
     long counter = proposal.dot().counter();

@@ -1,6 +1,7 @@
 package io.gramme.request.consensus;
 
 import io.gramme.core.causality.Context;
+import io.gramme.core.causality.Proposals;
 import io.gramme.core.causality.Tag;
 import io.gramme.core.causality.VersionVector;
 import io.gramme.request.coordination.ReadOutcome;
@@ -93,7 +94,7 @@ public sealed interface Check {
     public boolean holds(ReadOutcome read) {
       return valueIn(read).stream()
           .flatMap(it -> it.siblings().values())
-          .allMatch(it -> seen.covers(it.dot()));
+          .allMatch(it -> Proposals.isCovered(it, seen));
     }
   }
 

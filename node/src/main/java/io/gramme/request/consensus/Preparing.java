@@ -2,6 +2,7 @@ package io.gramme.request.consensus;
 
 import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.Proposals;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.causality.Writers;
@@ -54,7 +55,15 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
   public Step<ConsensusRound, ConsensusEffect> onVote(int number, NodeId from, Vote vote, Now now) {
     if (number != phase.number()) return Step.to(this);
     if (phase.hasEnded(now.nanos())) return onTimeout(now);
-    return new Preparing(progress, attempt, phase.with(from, vote)).evaluate(now);
+    Vote counted = hasLaterProposal(vote) ? Vote.Denied.OUTBID : vote;
+    return new Preparing(progress, attempt, phase.with(from, counted)).evaluate(now);
+  }
+
+  /** A primary without a vote returns its record for any ballot. No proposal could follow it. */
+  private boolean hasLaterProposal(Vote vote) {
+    return attempt.operation() instanceof KeyOperation.Conditional
+        && vote instanceof Vote.Promised it
+        && Proposals.ballotOf(it.siblings()) >= attempt.ballot();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.gramme.request.consensus;
 import io.gramme.cluster.liveness.Lateness.Work;
 import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.HybridClock;
+import io.gramme.core.causality.Proposals;
 import io.gramme.core.machine.Step;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Payload;
@@ -217,6 +218,8 @@ final class RoundRunner implements ConsensusEffect.Shell {
     }
     if (reply instanceof VoteProtocol.Promised promised && plan.isRead())
       node.ballots().observe(plan.partition(), Ballots.ballotOf(promised.siblings()));
+    if (reply instanceof VoteProtocol.Promised promised && plan.isConditional())
+      node.ballots().observe(plan.partition(), Proposals.ballotOf(promised.siblings()));
     Vote vote = messages.onReplied(reply);
     explanation.responded(reply.from(), vote);
     apply(round.onVote(RequestScope.phaseOf(reply.request()), reply.from(), vote, now()));

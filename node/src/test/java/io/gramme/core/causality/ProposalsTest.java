@@ -30,6 +30,25 @@ class ProposalsTest {
   }
 
   @Test
+  void contextCoversLowerProposalOnlyWithWhatItHasReplaced() {
+    VersionVector context = Siblings.of(proposal(6, BASE)).context();
+    assertThat(Proposals.isCovered(proposal(5, BASE), context)).isTrue();
+    assertThat(Proposals.isCovered(proposal(5, BASE, MISSED), context)).isFalse();
+  }
+
+  @Test
+  void contextEqualsItselfAlthoughItsRequestEntryNamesPrunedDot() {
+    var identity = WriteIdentity.first(HybridTime.ofMillis(10), 7);
+    var context =
+        new Context(
+            Siblings.of(BASE)
+                .context()
+                .withRequests(RequestEntries.NONE.with(identity, new Dot(8, 1), false)),
+            "");
+    assertThat(context.hasSameVersionsAs(context)).isTrue();
+  }
+
+  @Test
   void tombstoneOfRangeLosesAgainstProposalThatItsReadHasMissed() {
     Version read = proposal(5, BASE);
     Version tombstone = Proposals.tombstoneAfter(Siblings.of(read), HybridTime.ofMillis(900), 3);

@@ -127,6 +127,16 @@ class ConditionalRoundTest {
     assertThat(round.vote(copied(BASE), D).proposals()).hasSize(1);
   }
 
+  @Test
+  void takesHigherBallotIfPrimaryWithoutVoteHasLaterProposal() {
+    RoundFixture round = write(new Check.HasValue());
+    round.replicas =
+        ReplicaSet.unfenced(List.of(A, B, C)).and(ReplicaSet.unfenced(List.of(A, B, C, D)));
+    round.attempt(5).vote(copied(BASE), A, B).vote(copied(rival(6)), D).vote(Vote.Denied.DOWN, C);
+    assertThat(round.proposals()).isEmpty();
+    assertThat(round.attempt(7).vote(copied(rival(6)), A, B, D).proposals()).hasSize(1);
+  }
+
   private static RoundFixture outbidAfterProposal(RoundFixture round) {
     return round.attempt(5).vote(copied(BASE), A, B).vote(Vote.Denied.OUTBID, A, B);
   }
