@@ -5,6 +5,8 @@ import io.gramme.simulation.bulk.BulkClients;
 import io.gramme.simulation.bulk.BulkEvent;
 import io.gramme.simulation.bulk.BulkFaults;
 import io.gramme.simulation.bulk.HiddenSiblingClients;
+import io.gramme.simulation.conditions.ConditionClients;
+import io.gramme.simulation.conditions.ConditionEvent;
 import io.gramme.simulation.consensus.ChangeClients;
 import io.gramme.simulation.consensus.ConsensusEvent;
 import io.gramme.simulation.consensus.ConsistentClients;
@@ -56,7 +58,8 @@ record MixedHistories(int operations, int nodes) implements Histories {
           new ExpiringMaps(world),
           new BulkClients(world),
           new HiddenSiblingClients(world),
-          new RepeatingClients(world));
+          new RepeatingClients(world),
+          new ConditionClients(world));
     return world;
   }
 
@@ -77,7 +80,8 @@ record MixedHistories(int operations, int nodes) implements Histories {
             FeedEvent.values(),
             ExpiryEvent.values(),
             BulkEvent.values(),
-            RepeatEvent.values())
+            RepeatEvent.values(),
+            ConditionEvent.values())
         .flatMap(Stream::of)
         .toList();
   }

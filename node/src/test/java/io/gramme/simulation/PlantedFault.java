@@ -145,6 +145,28 @@ public enum PlantedFault {
   VOTE_REPORTED_BEFORE_SYNC,
   /** A replica continues to vote after damage. */
   DAMAGE_KEEPS_VOTER_ENTRY,
+  /** A conditional write is a read, the checks and a plain write, as in version 0.6.0. */
+  READ_THEN_WRITE,
+  /** No replica promises a ballot. Each one accepts a proposal that has seen its record. */
+  REPLICAS_CHECK_ALONE,
+  /** A replica accepts a proposal although it has promised a higher ballot. */
+  RESERVATION_WITHOUT_FENCE,
+  /** A proposal ranks by its own time, as a plain write does. */
+  RANK_BY_TIME_OF_REQUEST,
+  /** Chance orders the proposals that follow one plain write. */
+  RANK_WITHOUT_BALLOT,
+  /** The rank of a proposal ignores the tombstones that were reaped. */
+  NO_HORIZON,
+  /** A replica neither rejects a lower horizon nor adopts a higher one. */
+  HORIZON_WITHOUT_FENCE,
+  /** A replica that has joined reports no record until it has accepted a proposal. */
+  NEW_REPLICA_WITHOUT_RECORDS,
+  /** An unknown outcome is reported as a failed check. */
+  REFUSAL_AFTER_PROPOSAL,
+  /** With siblings, a proposal is superseded by each higher ballot. */
+  BALLOT_COVERS_ALL_LOWER,
+  /** With siblings, a proposal is superseded only by a version that has read it. */
+  BALLOT_COVERS_NONE,
   /** A log has only the versions that its own node has created or expired. */
   ONLY_COORDINATOR_LOGS,
   /** The replacement of an expired value has no entry. */

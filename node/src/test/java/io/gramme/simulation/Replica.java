@@ -1,6 +1,7 @@
 package io.gramme.simulation;
 
 import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.core.causality.HybridTime;
 import io.gramme.core.model.LogPosition;
 import io.gramme.core.ring.Ring;
 import io.gramme.repair.ReplyTo;
@@ -111,6 +112,10 @@ public final class Replica implements DamageReporter {
 
   public Store store(int partition) {
     return stores.get(partition);
+  }
+
+  public HybridTime horizon(int partition) {
+    return voters.highestPromise(partition).horizon();
   }
 
   /** Whether writes wait for the disk. */

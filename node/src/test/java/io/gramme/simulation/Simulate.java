@@ -1,5 +1,6 @@
 package io.gramme.simulation;
 
+import io.gramme.simulation.conditions.ConditionHistories;
 import io.gramme.simulation.consensus.ConsensusHistories;
 import io.gramme.simulation.expiry.ExpiryHistories;
 import io.gramme.simulation.feed.FeedHistories;
@@ -20,6 +21,7 @@ final class Simulate {
                               [--stop] [--trace]
              scripts/simulate scale [--nodes n] [--seed S]
              scripts/simulate consensus [--from S] [--seeds count] [--fault NAME] [--stop] [--trace]
+             scripts/simulate conditions [--from S] [--seeds count] [--fault NAME] [--stop] [--trace]
              scripts/simulate feed [--from S] [--seeds count] [--fault NAME] [--stop] [--trace]
 
              scripts/simulate expiry [--from S] [--seeds count] [--fault NAME] [--stop] [--trace]
@@ -44,6 +46,8 @@ final class Simulate {
       "consensus" simulates only the keys of a consistent type, from seed S on (default 1), and counts
       the events of all histories. Exits with 1 if one is not linearizable, or does not recover.
 
+      "conditions" simulates only conditional writes in ordinary buckets, with the same options. Exits
+      with 1 if two rivals succeed, or if a write replaces a version that it has not checked.
       "feed" simulates only a change feed and a consumer that keeps a mirror, with the same options.
       Exits with 1 if the mirror differs from the bucket in the end, or after a needless 410.
 
@@ -83,6 +87,7 @@ final class Simulate {
     if (arguments.contains("scale"))
       return new ScaleCommand(number("--nodes", 100), number("--seed", 1)).run();
     if (arguments.contains("consensus")) return histories().runQuietly(new ConsensusHistories());
+    if (arguments.contains("conditions")) return histories().runQuietly(new ConditionHistories());
     if (arguments.contains("expiry")) return histories().runQuietly(new ExpiryHistories());
     if (arguments.contains("latency")) return histories().runQuietly(new LatencyHistories());
     if (arguments.contains("feed")) return histories().runQuietly(new FeedHistories());
