@@ -51,9 +51,10 @@ final class SessionHistory {
     }
   }
 
+  /** A late copy of a write returns the renewal that has replaced it. */
   void written(Siblings siblings) {
     stored(siblings);
-    written.addAll(siblings.versions());
+    siblings.versions().stream().filter(it -> !Proposals.isProposal(it)).forEach(written::add);
   }
 
   /** A delete that has read these versions has returned 204 or 404. */
