@@ -435,7 +435,7 @@ class DataDirectoryTest {
     assertThatThrownBy(() -> open(data, SETTINGS))
         .isInstanceOf(DirectoryRefusedException.class)
         .hasMessageContaining("format 99")
-        .hasMessageContaining("supports only formats 1 to 5");
+        .hasMessageContaining("supports only formats 1 to 6");
   }
 
   @Test

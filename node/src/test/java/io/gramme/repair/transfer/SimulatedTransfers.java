@@ -159,6 +159,10 @@ public final class SimulatedTransfers {
 
     @Override
     public void compare(long number) {
+      compareThen(() -> apply(round.onCompared(number)));
+    }
+
+    private void compareThen(Runnable done) {
       Set<NodeId> awaited = new HashSet<>(holders());
       awaited.remove(self);
       for (NodeId replica : List.copyOf(awaited)) {
@@ -167,14 +171,15 @@ public final class SimulatedTransfers {
             partition,
             replica,
             isDone -> {
-              if (awaited.remove(replica) && awaited.isEmpty()) apply(round.onCompared(number));
+              if (awaited.remove(replica) && awaited.isEmpty()) done.run();
             });
       }
     }
 
+    /** Of an enrolment, only its comparison matters here. */
     @Override
     public void enrol() {
-      throw new IllegalStateException("this simulation has no consistent type");
+      compareThen(() -> apply(round.onEnrolled()));
     }
 
     @Override

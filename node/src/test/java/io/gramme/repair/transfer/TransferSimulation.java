@@ -259,9 +259,15 @@ final class TransferSimulation implements TransferEffect.Shell {
     holders.values().forEach(holder -> holder.keys.addAll(stored));
   }
 
+  /** Of an enrolment, only its comparison matters here. */
   @Override
   public void enrol() {
-    throw new IllegalStateException("this simulation has no consistent type");
+    send(
+        () -> {
+          if (!reachable().containsAll(HOLDERS)) return;
+          exchange();
+          send(() -> apply(round.onEnrolled()));
+        });
   }
 
   @Override

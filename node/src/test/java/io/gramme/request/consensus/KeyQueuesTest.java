@@ -68,7 +68,7 @@ class KeyQueuesTest {
         .contains(new Refusal.Overloaded("2 requests wait for this key"));
     for (int i = 0; i < 2; i++) enter(LOCK, "", 0);
     assertThat(queues.enter(place(LOCK, "", 0)))
-        .contains(new Refusal.Overloaded("3 requests wait for the keys of consistent types"));
+        .contains(new Refusal.Overloaded("3 requests wait for the consensus rounds of their keys"));
     assertThat(queues.hasTurn(enter(Key.of("locks", "bob"), "", 500))).isTrue();
   }
 
