@@ -32,7 +32,8 @@ class FaultyDiskTest {
     try {
       List<Duration> times = useKeys("stalled");
       assertThat(times.get(times.size() * 95 / 100)).as("%s", times).isLessThan(SLA);
-      assertThat(JVMS.node(1).metric("gramme_hints")).as("the disk has stalled").isPositive();
+      Waiting.that("hints show that the disk has stalled")
+          .until(() -> JVMS.node(1).metric("gramme_hints") > 0);
     } finally {
       ill.machine().resume();
     }

@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param rejected the running processes that it has rejected for their id
  * @param disk empty until the member has read its free space
  * @param partitionBytes the sizes of its moving partitions, by their numbers
- * @param missingVotes empty while the member has no consistent type
+ * @param missingVotes empty while the member does not know its votes
  * @param damageMillis the time at which it last found damaged or lost data
  * @param lostDataMillis the time at which it last returned with an empty or older disk
  * @param refilledMillis the end of its repair after that; 0 until then

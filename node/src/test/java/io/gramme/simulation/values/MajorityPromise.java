@@ -6,6 +6,7 @@ import io.gramme.core.ring.Ring;
 import io.gramme.simulation.KeyValue;
 import io.gramme.simulation.Machine;
 import io.gramme.simulation.NodeProcess;
+import io.gramme.simulation.Scenario;
 import java.util.List;
 
 /**
@@ -18,6 +19,10 @@ final class MajorityPromise {
 
   /** No request passes over a primary sooner, unless that is known to be late. */
   private static final long REPLICA_TIMEOUT_MILLIS = 300;
+
+  /** Limit "Different times": to a replica that is further ahead, a request seems to be over. */
+  private static final long MAX_LEAD_MILLIS =
+      Client.TIMEOUT.toMillis() + Scenario.CLOCK_TOLERANCE_MILLIS - REPLICA_TIMEOUT_MILLIS;
 
   private final Cluster cluster;
   private final Item item;
@@ -106,6 +111,7 @@ final class MajorityPromise {
         && !primary.hardware.isFull()
         && !primary.isDamaged()
         && primary.ring().equals(ring)
+        && primary.wallMillis() - from.wallMillis() < MAX_LEAD_MILLIS
         && primary.process().filter(it -> isServing(it, from)).isPresent()
         && from.process().filter(it -> new KeyValue(it).isPrompt(primary.id)).isPresent();
   }

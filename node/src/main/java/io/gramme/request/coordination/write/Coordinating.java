@@ -121,9 +121,12 @@ record Coordinating(
   @Override
   public Step<WriteRound, WriteEffect> onForwardAnswered(NodeId from, WriteOutcome outcome) {
     if (isAnswered || !asked.contains(from)) return Step.to(this);
+    boolean isNewest = asked.get(asked.size() - 1).equals(from);
+    // A first copy may have lost against its own twin, which only a repeat takes into account.
+    if (!isNewest && outcome instanceof WriteOutcome.Written it && it.raiseTo().isPresent())
+      return failed(from, new Refusal.OutcomeUnknown());
     if (outcome instanceof WriteOutcome.Refused refused) {
       if (refused.why() instanceof Refusal.WrongTime wrong) return wrongTime(from, wrong);
-      boolean isNewest = asked.get(asked.size() - 1).equals(from);
       if (!isNewest || mayTryElsewhere(refused.why())) return failed(from, refused.why());
     }
     return answer(new WriteEffect.Reply(outcome));

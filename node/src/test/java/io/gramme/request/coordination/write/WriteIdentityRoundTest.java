@@ -2,11 +2,13 @@ package io.gramme.request.coordination.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Dot;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
+import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.VersionVector;
 import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.machine.Step;
@@ -53,6 +55,13 @@ class WriteIdentityRoundTest {
     assertThat(atBob.onTimeout().effects())
         .containsExactly(
             new ChangeIdentity(FIRST.repeated()), new Forward(CAT), new StartTimeout());
+  }
+
+  @Test
+  void leavesRaiseToRepeatOnceThereIsOne() {
+    var lost = new WriteOutcome.Written(Siblings.NONE, Context.NONE, Optional.of(LATER));
+    assertThat(atBob.onForwardAnswered(BOB, lost).effects()).containsExactly(new Reply(lost));
+    assertThat(atBob.onTimeout().next().onForwardAnswered(BOB, lost).effects()).isEmpty();
   }
 
   @Test
