@@ -102,7 +102,8 @@ public final class Members {
   }
 
   /**
-   * Row "a consistent write": the promise of consistent keys needs a majority with all its votes.
+   * Row "a conditional or consistent write": the promise of consistent keys needs a majority with
+   * all its votes.
    */
   public boolean haveLostMajority() {
     return hasLostMajority;

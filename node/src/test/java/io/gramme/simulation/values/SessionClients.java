@@ -195,7 +195,7 @@ public final class SessionClients implements Clients {
   @Override
   public void check() {
     world.await(MAX_REPAIR_MILLIS, "the replicas of sessions do not converge", this::isConverged);
-    // Row "a consistent write".
+    // Row "a conditional or consistent write".
     if (world.members.haveLostMajority()) return;
     for (SessionHistory session : sessions.values()) {
       session.checkEnd(copiesOf(session.key).get(0), world.trueMillis() + Oracle.MAX_WRONG_MILLIS);
