@@ -91,13 +91,17 @@ record ReplicaChecks(World world, Map<Key, MapHistory> maps) implements Observer
     if (!after.equals(before)) check(at, key, after, before.seen().join(others.seen()));
   }
 
-  /** The same turn can remove a delivered hint, and refuse the new one. */
+  /** The same turn can remove a delivered hint, and then store or refuse the new one. */
   private void mergeHint(Machine at, HintProtocol.StoreHint store, Runnable serving) {
     Siblings before = at.hint(store.target(), store.key()).siblings();
     serving.run();
     Siblings after = at.hint(store.target(), store.key()).siblings();
-    if (!after.isEmpty() && !after.equals(before))
-      check(at, store.key(), after, before.seen().join(store.siblings().seen()));
+    if (after.isEmpty() || after.equals(before)) return;
+    boolean isDelivered =
+        world.members.participants().stream()
+            .anyMatch(it -> it.record(store.key()).siblings().seen().covers(before.seen()));
+    VersionVector kept = isDelivered ? VersionVector.EMPTY : before.seen();
+    check(at, store.key(), after, kept.join(store.siblings().seen()));
   }
 
   private void maintain(Machine at, int partition, Runnable serving) {
