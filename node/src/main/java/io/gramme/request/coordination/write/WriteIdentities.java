@@ -74,7 +74,8 @@ public record WriteIdentities(
   public WritePlan identify(WritePlan plan) {
     WriteIdentity given = plan.identity();
     if (!given.isNone()) {
-      clock.observe(given.time());
+      if (given.isRaised()) clock.follow(given.time());
+      else clock.observe(given.time());
       return plan.identified(given, expiring(plan.payload(), given));
     }
     var identity = WriteIdentity.first(after(plan.seen().latestTime()), random.getAsLong());
