@@ -57,7 +57,7 @@ class ClusterSimulationTest {
           Map.entry(PlantedFault.BATCH_COUNTS_UNASKED_REPLICA, 16),
           Map.entry(PlantedFault.TOKEN_NAMES_NO_FALLBACK, 94),
           Map.entry(PlantedFault.TOKEN_NEVER_AGES, 3),
-          Map.entry(PlantedFault.NO_COMPARISON, 69),
+          Map.entry(PlantedFault.NO_COMPARISON, 77),
           Map.entry(PlantedFault.QUERY_PASSES_FENCE, 3),
           Map.entry(PlantedFault.CLEANUP_DURING_SCAN_COUNTS, 362),
           Map.entry(PlantedFault.FORMER_MEMBER_PASSES_FENCE, 34),

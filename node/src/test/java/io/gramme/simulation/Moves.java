@@ -5,10 +5,7 @@ import io.gramme.core.model.Blob;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.RingProgress;
-import io.gramme.core.ring.Stage;
 import io.gramme.core.ring.TransferProgress;
-import io.gramme.repair.ReplyTo;
-import io.gramme.repair.antientropy.AntiEntropy;
 import io.gramme.repair.enrolment.Enrolments;
 import io.gramme.repair.transfer.Checkpoint;
 import io.gramme.repair.transfer.CleanupRunner;
@@ -108,20 +105,11 @@ final class Moves implements RunningTransfers.Ports<Moves.Transfer> {
       this.move = new Directory.Move(of, partition);
       var request =
           new TransferRunner.Request(
-              partition, ring, maxReplicas(), settings, new ReplyTo<>(this::compare), enroller);
+              partition, ring, maxReplicas(), settings, process.repair.ref, enroller);
       this.runner = new TransferRunner(host, this, request);
       Checkpoint first = process.world.scenario.fetchesRecords ? Checkpoint.START : AT_END;
       runner.begin(
           process.machine.directory.checkpoints.getOrDefault(move, first), process.peers.others());
-    }
-
-    private void compare(AntiEntropy.Command command) {
-      boolean isOmitted =
-          process.world.has(PlantedFault.NO_COMPARISON)
-              && process.machine.ring().stage(partition) == Stage.JOINT;
-      if (isOmitted && command instanceof AntiEntropy.Compare it)
-        it.replyTo().tell(new AntiEntropy.Compared(partition, it.number()));
-      else process.repair.ref.tell(command);
     }
 
     @Override

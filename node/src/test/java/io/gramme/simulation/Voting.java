@@ -1,6 +1,9 @@
 package io.gramme.simulation;
 
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.Stage;
+import io.gramme.repair.ReplyTo;
+import io.gramme.repair.antientropy.AntiEntropy;
 import io.gramme.repair.enrolment.Enrolments;
 import io.gramme.replica.vnode.Voters;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
@@ -30,7 +33,7 @@ final class Voting {
                 voters::standing,
                 voters::losses,
                 () -> false,
-                process.repair.ref,
+                new ReplyTo<>(this::compare),
                 withoutVote -> {}),
             0);
   }
@@ -63,6 +66,14 @@ final class Voting {
   /** Receives the request of a transfer. */
   void enrol(Enrolments.EnrolGained request) {
     process.enqueue(() -> enrolments.onEnrolGained(request));
+  }
+
+  private void compare(AntiEntropy.Command command) {
+    if (world.has(PlantedFault.NO_COMPARISON)
+        && command instanceof AntiEntropy.Compare it
+        && process.machine.ring().stage(it.partition()) == Stage.JOINT)
+      it.replyTo().tell(new AntiEntropy.Compared(it.partition(), it.number()));
+    else process.repair.ref.tell(command);
   }
 
   private void deliver(Reply reply, Consumer<Reply> runner) {

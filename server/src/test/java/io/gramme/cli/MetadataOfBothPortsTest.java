@@ -62,7 +62,7 @@ class MetadataOfBothPortsTest {
   private static final String EXPECTED_LINE =
       "(?s)(X-Riak-Meta-[^\\s:]*|x-riak-index-[^\\s:]*|Content-(Type|Length|Encoding)|Link|E[Tt]ag"
           + "|Last-Modified|X-Riak-Vclock|Vary|Cache-Control|X-Content-Type-Options|Content-Security-Policy"
-          + "|X-Gramme-(Ring|Late)|Date|Server): [^\\x00-\\x08\\x0a-\\x1f\\x7f]*|--\\w+(--)?|v[01]|";
+          + "|X-Gramme-(Ring|Late|Siblings)|Date|Server): [^\\x00-\\x08\\x0a-\\x1f\\x7f]*|--\\w+(--)?|v[01]|";
 
   @TempDir static Path directory;
 

@@ -197,7 +197,8 @@ public final class RepeatingClients implements Clients {
     /** An effect must hold against a replica that has missed it. */
     private void onDone(Attempt attempt, Predicate<Siblings> effect) {
       // Guarantees permits a stale read, and an operation concerns only what it has read.
-      if (attempt.read().isEmpty()) return;
+      boolean hasMissedAdd = kind == Kind.REMOVE && !attempt.read().seen().covers(created.seen());
+      if (attempt.read().isEmpty() || hasMissedAdd) return;
       Reconciliation rule =
           key.bucket().equals(SESSIONS)
               ? Reconciliation.LAST_WRITE_WINS

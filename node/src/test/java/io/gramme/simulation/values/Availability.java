@@ -86,7 +86,9 @@ final class Availability {
 
   private boolean namesOnlyRunningNodes(Ring ring) {
     return (ring.isSettled() || ring.version().removed().isEmpty())
-        && ring.participants().stream().allMatch(it -> world.members.get(it).isAwake());
+        && ring.participants().stream()
+            .map(world.members::get)
+            .allMatch(it -> it.isAwake() && !it.isRemoved());
   }
 
   /**
