@@ -116,6 +116,16 @@ class ConditionalWriteTest {
   }
 
   @Test
+  void rejectsIfNoneMatchThatNoValueCanFail() {
+    write("PUT", "kept", "", "1");
+    for (String text : new String[] {"", ",", "\"\"", "\"*\"", "\"**\""})
+      assertThat(write("PUT", "kept", "\nIf-None-Match: " + text, "2").status())
+          .as(text)
+          .isEqualTo(400);
+    assertThat(get("kept").body()).isEqualTo("1");
+  }
+
+  @Test
   void replacesNoSiblingThatTheContextLacks() {
     write("PUT", "word", "", "1");
     String old = context("word");

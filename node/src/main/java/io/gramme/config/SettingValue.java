@@ -59,8 +59,15 @@ record SettingValue(String name, Optional<ConfigValue> value) {
       return new SettingValue(name + "." + ConfigUtil.joinPath(key), Optional.of(block.get(key)))
           .unknown(names);
     }
+    // The nearest spelling of a renamed setting can have another meaning.
+    String renamed =
+        name.startsWith("gramme.") ? ". If it was renamed, CHANGELOG.md has its new name" : "";
     return new SettingRefusedException(
-        name + origin() + " is not a setting; the nearest is " + new Spelling(name).nearest(names));
+        name
+            + origin()
+            + " is not a setting; the nearest is "
+            + new Spelling(name).nearest(names)
+            + renamed);
   }
 
   private static String text(ConfigValue value) {

@@ -50,7 +50,12 @@ class SettingNamesTest {
     assertThatThrownBy(() -> check(unknown + " = 1"))
         .isInstanceOf(SettingRefusedException.class)
         .hasMessageStartingWith(unknown + " ")
-        .hasMessageEndingWith(" is not a setting; the nearest is " + nearest);
+        .hasMessageEndingWith(
+            " is not a setting; the nearest is "
+                + nearest
+                + (unknown.startsWith("gramme.")
+                    ? ". If it was renamed, CHANGELOG.md has its new name"
+                    : ""));
   }
 
   @ParameterizedTest

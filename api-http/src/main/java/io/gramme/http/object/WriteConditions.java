@@ -49,7 +49,7 @@ record WriteConditions(Request request, Conditions conditions) {
         return Optional.of(
             Response.text(
                 400, request.nameOf(field.toString()) + " has at most " + MAX_TAGS + " ETags\n"));
-    if (conditions.has(Field.IF_NONE_MATCH) && !conditions.tags(Field.IF_NONE_MATCH).isReadable())
+    if (conditions.has(Field.IF_NONE_MATCH) && !protects(conditions.tags(Field.IF_NONE_MATCH)))
       return problem(Field.IF_NONE_MATCH, "* or a list of ETags in quotes");
     if (conditions.has(Field.IF_UNMODIFIED_SINCE)
         && !conditions.has(Field.IF_MATCH)
@@ -60,6 +60,13 @@ record WriteConditions(Request request, Conditions conditions) {
                 instanceof ParsedWrite.Unreadable unreadable
         ? Optional.of(unreadable.response())
         : Optional.empty();
+  }
+
+  /** An empty list, an empty tag or a star in quotes is meant as a star, but would always hold. */
+  private static boolean protects(EntityTags tags) {
+    return tags.isReadable()
+        && (tags.isAny() || !tags.tags().isEmpty())
+        && tags.tags().stream().noneMatch(it -> it.text().replace("*", "").isBlank());
   }
 
   private Optional<Response> problem(Field field, String form) {

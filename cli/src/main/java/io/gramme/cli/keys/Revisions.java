@@ -32,10 +32,11 @@ final class Revisions {
     if (parsed.has(IF_NONE_MATCH.name()))
       throw new IllegalArgumentException("--if-match and --if-none-match exclude each other");
     // An empty variable in a script must not become a write without a condition.
-    if (!revision.get().matches("[0-9A-Za-z-]+"))
+    String tag = revision.get().replaceFirst("^\"(.*)\"$", "$1");
+    if (!tag.matches("[0-9A-Za-z-]+"))
       throw new IllegalArgumentException(
           "--if-match is a revision such as 4711, not '" + revision.get() + "'");
-    return request.with("If-Match", '"' + revision.get() + '"');
+    return request.with("If-Match", '"' + tag + '"');
   }
 
   /**
