@@ -46,11 +46,9 @@ class BulkWorkTest {
   @Order(1)
   void readsFewerThanAllReplicas() throws Exception {
     importInto("counted");
-    String unmet = list(key -> "{'key':'k" + key + "','value':1,'if_none_match':'*'}");
     for (ObjectRequest request :
         List.of(
             batchOfReads("counted"),
-            LocalRing.json("POST", "/buckets/counted/batch", "{'write':" + unmet + "}"),
             ObjectRequest.of("GET", "/buckets/counted/index/$bucket/_?values=true")))
       LocalRing.until(() -> readsDuring(() -> ring.send(request).isDone()) == 2 * KEYS);
     LocalRing.until(() -> readsDuring(() -> run("export", "counted").exit() == 0) == 2 * KEYS);

@@ -116,18 +116,15 @@ class PatchTest {
 
   @Test
   void renewalOfOneReplicaWritesWheneverItsPrimaryRuns() throws Exception {
-    Set<Boolean> warned = new HashSet<>();
+    Set<Integer> statuses = new HashSet<>();
     for (int key = 0; key < 60; key++) {
       String path = "/buckets/single/keys/" + key;
       ring.change(put(path, "ann").with(LIFETIME, "100"));
       ObjectResponse renewed = ring.send(renewal(path, 1_800));
-      boolean hasWarning = renewed.header("x-gramme-warning").isPresent();
-      warned.add(hasWarning);
-      assertThat(renewed.status()).isEqualTo(204);
-      assertThat(secondsOf(renewed) <= 100).isEqualTo(hasWarning);
-      assertThat(secondsOf(ring.get(path)) <= 100).isEqualTo(hasWarning);
+      statuses.add(renewed.status());
+      assertThat(secondsOf(ring.get(path)) > 100).isEqualTo(renewed.status() == 204);
     }
-    assertThat(warned).hasSize(2);
+    assertThat(statuses).containsExactlyInAnyOrder(204, 503);
   }
 
   @ParameterizedTest

@@ -5,7 +5,6 @@ import static io.gramme.cli.LocalRing.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.cli.session.ObjectRequest;
-import io.gramme.cli.session.ObjectResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -136,14 +135,10 @@ class RepeatsWithoutQuorumTest {
   @Test
   void reportsFailureOfRepeatedRenewal() throws Exception {
     stopMember();
-    for (int attempt = 0; attempt < 2; attempt++) {
-      ObjectResponse response = ring.send(renewal("ann"));
-      assertThat(response.header("x-gramme-warning").orElse("")).contains("may not be extended");
-      LocalRing.until(
-          () ->
-              Long.parseLong(ring.get(SESSIONS + "ann").header("x-gramme-expires-in").orElseThrow())
-                  > 1000);
-    }
+    for (int attempt = 0; attempt < 2; attempt++)
+      assertThat(ring.send(renewal("ann")).status()).isEqualTo(503);
+    String seconds = ring.get(SESSIONS + "ann").header("x-gramme-expires-in").orElseThrow();
+    assertThat(Long.parseLong(seconds)).isLessThanOrEqualTo(1000);
   }
 
   @ParameterizedTest
