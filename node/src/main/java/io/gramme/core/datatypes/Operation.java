@@ -93,9 +93,10 @@ public sealed interface Operation {
 
   /** Replaces the text of a register. */
   record Assign(Blob text) implements Operation {
+    /** A text that the client has read must not win again, if its time is raised later. */
     @Override
     public StateEdit toEdit(VersionVector seen) {
-      return content(StateEdit.change(new TimedText(text)));
+      return content(StateEdit.change(new TimedText(text)).removing(seen));
     }
 
     @Override

@@ -25,6 +25,7 @@ import io.gramme.replica.vnode.RecordRules.Change;
 import io.gramme.replica.vnode.RecordRules.VersionSource;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -185,7 +186,7 @@ record VersionRules(
         record.update(
             new LocalRecord.Update(
                 update.type(),
-                operation.toEdit(read),
+                operation.toEdit(operation.isRemoving() ? read : underWay(read.beyond(merged))),
                 read,
                 identity().time(),
                 dot -> requests.apply(inheritable, dot),
@@ -213,6 +214,20 @@ record VersionRules(
     return stored.containsNonceOf(identity())
         ? unchanged()
         : new Change.Refuse(Reason.CONTEXT_OUTDATED);
+  }
+
+  /**
+   * The missing writes for which an assignment waits. Only these can still be raised, and older
+   * ones may never arrive.
+   */
+  private VersionVector underWay(VersionVector missing) {
+    if (missing.isEmpty()) return missing;
+    long sinceMillis = source.wallMillis() - UNDER_WAY_MILLIS;
+    List<VersionVector.Entry> recent =
+        missing.withoutRequests().entries().stream()
+            .filter(it -> it.time().millis() >= sinceMillis)
+            .toList();
+    return new VersionVector(recent).pruned(limits.vectorLimit());
   }
 
   /**

@@ -35,7 +35,8 @@ final class RankOrder {
     this.promised = history.promised();
     promised.forEach(it -> add(it.dot()));
     end.ifPresent(it -> it.versions().forEach(version -> add(version.dot())));
-    history.reaped.forEach(this::add);
+    // Without an end, a majority was lost, and later writes are reaped too.
+    if (end.isPresent()) history.reaped.forEach(this::add);
   }
 
   private void add(Dot dot) {

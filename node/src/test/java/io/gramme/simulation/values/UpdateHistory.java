@@ -115,15 +115,18 @@ final class UpdateHistory {
   }
 
   /**
-   * Row "one of two concurrent writes": an assignment replaces the texts at its replica, also if a
-   * remove sees only another copy.
+   * Row "one of two concurrent writes": an assignment replaces the texts at its replica and in its
+   * context, also if a remove sees only another copy.
    */
   private boolean isReassigned(ClientRequest put, List<String> path, List<Dot> known) {
     if (updateOf(put).puts().get(path).isEmpty()) return false;
     return known.stream()
         .filter(
             dot -> requests.get(dot) != put && updateOf(requests.get(dot)).puts().containsKey(path))
-        .anyMatch(dot -> pasts.get(dot).stream().anyMatch(earlier -> requests.get(earlier) == put));
+        .anyMatch(
+            dot ->
+                requests.get(dot).seen().contains(put.number())
+                    || pasts.get(dot).stream().anyMatch(earlier -> requests.get(earlier) == put));
   }
 
   private static boolean isRemoved(ClientRequest put, List<String> path, List<ClientRequest> all) {
