@@ -114,6 +114,17 @@ class OutrankingTest extends WriteRoundFixture {
   }
 
   @Test
+  void raisedRegisterStaysReplacedByItsReader() {
+    LocalRecord own = write(LocalRecord.NONE, VISIT, SLOW);
+    Change assign =
+        create(LocalRecord.NONE, own.siblings().context(), assignment(NAME, "reader"), at(20));
+    Siblings reader = ((Change.Store) assign).record().siblings();
+    Siblings raised = write(own, VISIT, SLOW.raisedTo(AFTER_FAST)).siblings();
+    Siblings expected = write(own, assignment(NAME, "reader"), at(20)).siblings();
+    assertThat(valueOf(raised.merge(reader))).isEqualTo(valueOf(expected));
+  }
+
+  @Test
   void replicaWithoutTheUpdateRejectsItsRaise() {
     assertThat(create(LocalRecord.NONE, VersionVector.EMPTY, VISIT, SLOW.raisedTo(AFTER_FAST)))
         .isInstanceOf(Change.Refuse.class);
