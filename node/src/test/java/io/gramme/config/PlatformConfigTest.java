@@ -69,7 +69,8 @@ class PlatformConfigTest {
     "pekko.loggers.first, pekko.loggers",
     "pekko.actor.default-dispatcher.troughput, pekko.actor.default-dispatcher.throughput",
     "pekko.actor.defalt-dispatcher.throughput, pekko.actor.default-dispatcher.throughput",
-    "gramme.vnode-dispatcher.troughput, gramme.vnode-dispatcher.throughput",
+    "gramme.vnode-dispatcher.troughput, 'gramme.vnode-dispatcher.throughput. If it was renamed,"
+        + " CHANGELOG.md has its new name'",
     "pekko.actor.deployment.\"/user/a\".dispacher, pekko.actor.deployment.default.dispatcher",
     "pekko.coordinated-shutdown.phases.cluster-leav.timeout,"
         + " pekko.coordinated-shutdown.phases.cluster-leave.timeout",

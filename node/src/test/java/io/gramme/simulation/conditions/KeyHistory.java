@@ -11,6 +11,7 @@ import io.gramme.simulation.World;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,6 +49,9 @@ final class KeyHistory {
 
   /** Since when each version is a tombstone, or a value that some node has taken for expired. */
   private final Map<Dot, Long> absentSinceMillis = new HashMap<>();
+
+  /** Row "any write": what follows the loss of a majority need not meet an earlier success. */
+  private final Set<Dot> afterLostMajority = new HashSet<>();
 
   private final World world;
 
@@ -91,7 +95,8 @@ final class KeyHistory {
   }
 
   private void attribute(Dot dot, Write author) {
-    authors.putIfAbsent(dot, author);
+    if (authors.putIfAbsent(dot, author) == null && world.members.haveLostMajority())
+      afterLostMajority.add(dot);
     author.dots.add(dot);
   }
 
@@ -162,10 +167,12 @@ final class KeyHistory {
     Siblings own = Siblings.of(version(winner.dot()));
     for (Write rival : writes) {
       if (!rival.isRivalOf(winner.write())) continue;
-      for (Dot dot : rival.dots)
+      for (Dot dot : rival.dots) {
+        if (afterLostMajority.contains(dot)) continue;
         if (!rule.merge(own, Siblings.of(version(dot))).hasSameVersionsAs(own)
             || outranks(dot, own))
           throw broken("the failed rival " + rival + " stays after " + winner.write());
+      }
     }
   }
 
