@@ -45,6 +45,8 @@ public final class TrueUpdates {
   /** The path of the only counter. */
   public static final List<String> COUNTER = List.of("visits_counter", "");
 
+  private static final List<String> REGISTER = List.of("name_register", "");
+
   private final Map<Dot, Update> updates = new HashMap<>();
 
   /**
@@ -57,6 +59,8 @@ public final class TrueUpdates {
   public void add(Version version, RandomUpdate update, Set<Dot> past, Set<Dot> read) {
     Map<List<String>, Set<Dot>> removed = new TreeMap<>(BY_PATH);
     for (List<String> path : update.removed) removed.put(path, read);
+    // An assignment replaces the texts that its client has read, also if it is removed later.
+    if (update.puts.containsKey(REGISTER)) removed.put(REGISTER, read);
     Update added =
         new Update(version.dot(), past, version.time(), removed, update.puts, update.amount);
     if (updates.put(added.dot(), added) != null)
