@@ -171,10 +171,15 @@ public sealed interface WriteRound {
       return new Replicating(constants, next).evaluate();
     }
 
-    /** An earlier candidate responds late: its version counts. */
+    /**
+     * An earlier candidate responds late: its version counts, unless it has lost by its time. It
+     * may have lost against a reader of this copy, which only a repeat takes into account.
+     */
     @Override
     public Step<WriteRound, WriteEffect> onForwardAnswered(NodeId from, WriteOutcome outcome) {
-      return outcome instanceof WriteOutcome.Written ? answer(outcome) : Step.to(this);
+      return outcome instanceof WriteOutcome.Written it && it.raiseTo().isEmpty()
+          ? answer(outcome)
+          : Step.to(this);
     }
 
     @Override

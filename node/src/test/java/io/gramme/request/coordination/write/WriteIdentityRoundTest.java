@@ -21,6 +21,7 @@ import io.gramme.core.quorum.Requirement;
 import io.gramme.core.quorum.Tally.Need;
 import io.gramme.replica.vnode.RecordRules;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
+import io.gramme.request.coordination.Reach;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.request.coordination.WritePlan;
@@ -31,6 +32,7 @@ import io.gramme.request.coordination.write.WriteEffect.StartTimeout;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The origin of a write fixes its identity, and raises its time only while there is one copy. */
@@ -62,6 +64,11 @@ class WriteIdentityRoundTest {
     var lost = new WriteOutcome.Written(Siblings.NONE, Context.NONE, Optional.of(LATER));
     assertThat(atBob.onForwardAnswered(BOB, lost).effects()).containsExactly(new Reply(lost));
     assertThat(atBob.onTimeout().next().onForwardAnswered(BOB, lost).effects()).isEmpty();
+    WriteRound here = begin(FIRST, BOB, ANN).next().onTimeout().next();
+    var replicating =
+        here.onVersionCreated(WriteRoundFixture.MADE, Reach.of(Set.of(ANN, BOB, CAT)));
+    assertThat(replicating.next()).isInstanceOf(WriteRound.Replicating.class);
+    assertThat(replicating.next().onForwardAnswered(BOB, lost).effects()).isEmpty();
   }
 
   @Test
