@@ -53,6 +53,9 @@ public final class ScrubPlan implements ScanPlan {
   @Override
   public Next next(long nowMillis) {
     if (dueMillis.isEmpty()) return new Wait();
+    // A later time was set before the clock was turned back.
+    long latestMillis = nowMillis + settings.every().toMillis();
+    dueMillis.replaceAll((any, millis) -> Math.min(millis, latestMillis));
     SortedSet<Integer> damaged = verified.damaged();
     Map.Entry<Integer, Long> first =
         dueMillis.entrySet().stream().min(Map.Entry.comparingByValue()).orElseThrow();

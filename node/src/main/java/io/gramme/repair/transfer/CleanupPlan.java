@@ -51,14 +51,19 @@ final class CleanupPlan {
     }
   }
 
-  /** The partition that has been due for the longest time, if any. */
+  /**
+   * The partition that has been due for the longest time, if any. A time beyond the longest pause
+   * was set before the clock was turned back, and is due too.
+   */
   OptionalInt next(long nowMillis) {
+    long latestMillis = nowMillis + Math.max(checkEveryMillis, MAX_BACK_OFF_MILLIS);
     int next = -1;
     long due = Long.MAX_VALUE;
     for (Map.Entry<Integer, PartitionState> each : states.entrySet()) {
-      if (each.getValue().dueMillis() > nowMillis || each.getValue().dueMillis() >= due) continue;
+      long millis = each.getValue().dueMillis();
+      if (millis > nowMillis && millis <= latestMillis || millis >= due) continue;
       next = each.getKey();
-      due = each.getValue().dueMillis();
+      due = millis;
     }
     return next < 0 ? OptionalInt.empty() : OptionalInt.of(next);
   }

@@ -48,6 +48,12 @@ class ScrubPlanTest {
   }
 
   @Test
+  void waitsOnePeriodAfterClockWasTurnedBack() {
+    assertThat(plan.next(-10 * PERIOD)).isEqualTo(WAIT);
+    assertThat(plan.next(-9 * PERIOD)).isEqualTo(REQUEST_SLICE);
+  }
+
+  @Test
   void scrubsDamagedPartitionsFirst() {
     assertThat(plan.next(-1)).isEqualTo(WAIT);
     verified.reportDamage(5);

@@ -36,6 +36,14 @@ class CleanupPlanTest {
   }
 
   @Test
+  void checksAgainAfterClockWasTurnedBack() {
+    plan.onRing(settled(), ANN);
+    for (int partition : MOVING.partitionsOf(BOB)) plan.onChecked(partition, false, "", 7_200_000);
+    assertThat(plan.next(7_200_000)).isEmpty();
+    assertThat(plan.next(0)).isPresent();
+  }
+
+  @Test
   void checksOnlyPartitionsThatNodeDoesNotOwn() {
     plan.onRing(settled(), ANN);
     List<Integer> seen = new ArrayList<>();
