@@ -173,7 +173,7 @@ final class Availability {
     List<Machine> named =
         island.stream()
             .filter(it -> asked.ring().preferenceList(item.partition()).contains(it.id))
-            .filter(it -> !asked.process().orElseThrow().peers.ignores(it))
+            .filter(it -> !isOutdated(it, island))
             .filter(
                 it ->
                     !world.members.latestRing().isDeparting(it.id)
@@ -190,6 +190,11 @@ final class Availability {
         && island.stream().allMatch(Availability::hasGoodDisk)
         && hasNodesForBothGroups(item, asked, named)
         && accepting >= item.settings().write();
+  }
+
+  /** A node does not ignore itself, so the others judge the one that is asked. */
+  private static boolean isOutdated(Machine machine, List<Machine> island) {
+    return island.stream().anyMatch(it -> it.process().orElseThrow().peers.ignores(machine));
   }
 
   /** A message that arrives after the deadline of its request is a lost one. */
