@@ -92,8 +92,7 @@ public record RefusalText(Refusal refusal) {
       return "the context is older than a delete of the key, or its time or that of the write is"
           + " too far ahead; nothing was changed; read the key again, and send the"
           + " context of that read, or correct the clock of the client";
-    if (refusal instanceof Refusal.ConditionFailed || refusal instanceof Refusal.CheckFailed)
-      return "the condition does not hold; nothing was changed";
+    if (refusal.isFailedCondition()) return "the condition does not hold; nothing was changed";
     throw new IllegalStateException("no sentence exists for this refusal: " + refusal);
   }
 

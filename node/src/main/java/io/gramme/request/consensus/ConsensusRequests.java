@@ -158,8 +158,7 @@ public final class ConsensusRequests {
       return plan.isRead() ? ConsensusOutcome.READ : ConsensusOutcome.WRITTEN;
     if (decision instanceof Decision.Changed) return ConsensusOutcome.APPLIED;
     if (!(decision instanceof Decision.Refused refused)) return ConsensusOutcome.NOTHING_TO_DELETE;
-    if (refused.why() instanceof Refusal.ConditionFailed
-        || refused.why() instanceof Refusal.CheckFailed) return ConsensusOutcome.CONDITION_FAILED;
+    if (refused.why().isFailedCondition()) return ConsensusOutcome.CONDITION_FAILED;
     return refused.why().mayBeApplied() ? ConsensusOutcome.UNKNOWN : ConsensusOutcome.REFUSED;
   }
 }

@@ -83,6 +83,11 @@ public sealed interface Refusal {
         || this instanceof FailedOnDisk;
   }
 
+  /** Whether a condition of the client does not hold, so that nothing was changed. */
+  default boolean isFailedCondition() {
+    return this instanceof ConditionFailed || this instanceof CheckFailed;
+  }
+
   /** Whether the reason concerns one node, and only for a moment. */
   default boolean isTransient() {
     return this instanceof NotReady

@@ -30,9 +30,7 @@ record RequestFigures(NodeStats stats) {
   /** A failed condition is a result. */
   void writeEnded(Key key, WriteOutcome outcome, long startNanos, Duration timeout) {
     long tookNanos = System.nanoTime() - startNanos;
-    if (outcome instanceof WriteOutcome.Refused refused
-        && !(refused.why() instanceof Refusal.ConditionFailed)
-        && !(refused.why() instanceof Refusal.CheckFailed)) {
+    if (outcome instanceof WriteOutcome.Refused refused && !refused.why().isFailedCondition()) {
       stats.count(Metric.WRITES_REFUSED);
       recordRefused(stats.writes(), tookNanos, failed(key, refused.why()), timeout);
     } else {
