@@ -60,7 +60,7 @@ final class ReportedCopies {
         new Row<>(
                 "restore --into",
                 cell -> {
-                  CommandRun run = restored(cell, "");
+                  CommandRun run = restored(cell);
                   if (run.exit() != 0) throw new ReportedCell.NoSuccessException(run);
                   return run;
                 },
@@ -68,7 +68,7 @@ final class ReportedCopies {
             .creating(ReportedCopies::backUpOtherRing),
         new Row<>(
                 "restore --into --force after a delete",
-                cell -> restored(cell, " --force"),
+                cell -> restored(cell),
                 (cell, run) -> {
                   if (run.exit() == 0) hasKeysOfBackup(cell, run);
                 })
@@ -85,10 +85,10 @@ final class ReportedCopies {
             .writing(ReportedCopies::deleteKeyOfBackup));
   }
 
-  /** The ring has keys of other cells, so each restore warns that deleted ones can return. */
-  private static CommandRun restored(ReportedCell cell, String options) {
+  /** The ring has keys of other cells, so each restore needs {@code --force}, and warns. */
+  private static CommandRun restored(ReportedCell cell) {
     return cell.runWithAnyWarning(
-        "restore --from ~/@/backups --keep-properties --into " + cell.address() + options);
+        "restore --from ~/@/backups --keep-properties --force --into " + cell.address());
   }
 
   private static void deleteKeyOfBackup(ReportedCell cell) throws Exception {

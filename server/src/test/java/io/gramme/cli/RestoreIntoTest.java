@@ -146,9 +146,48 @@ class RestoreIntoTest {
     assertThat(ring.get(order(0)).text()).isEqualTo("paid");
 
     ring.change(LocalRing.put(PHOTO, "written again"));
-    RestoreRun last = restore();
+    RestoreRun last = restore("--force");
     assertThat(last.exit()).as("%s", last).isZero();
     assertThat(last.err()).contains("can return");
+  }
+
+  @Test
+  void continuesAnInterruptedRestoreUntilAClientChangesTheRing() throws Exception {
+    ring = LocalRing.create(target, 1, 8);
+    RestoreRun.with(
+        (moment, path) -> path.contains("done=4"),
+        () -> {
+          throw new RestoreRun.Killed();
+        },
+        backups,
+        ring.address());
+    assertThat(restore().exit()).isZero();
+    assertEverythingIsRestored();
+    assertRefused(RestoreRun.of(new OnlyOperate(), backups, ring.address()), "the ring has keys");
+
+    ring.change(LocalRing.put("/buckets/notes/keys/monday", "new"));
+    assertRefused(restore(), "other keys");
+    ring.change(ObjectRequest.of("DELETE", CART));
+    ring.change(LocalRing.put(CART, "salt"));
+    assertRefused(restore(), "carts/ann");
+  }
+
+  @Test
+  void refusesRingWithKeysBeforeItChangesAnything() throws Exception {
+    ring = LocalRing.create(target, 1, 8);
+    ring.createType("locks", "'allow_mult':false");
+    ring.change(LocalRing.put("/types/locks/buckets/b/keys/k", "held"));
+
+    assertRefused(restore(), "the ring has keys");
+    assertThat(ring.get("/types/tags").status()).isEqualTo(404);
+    assertThat(ring.get(order(0)).status()).isEqualTo(404);
+    assertThat(restore("--force").exit()).isZero();
+    assertEverythingIsRestored();
+  }
+
+  private static void assertRefused(RestoreRun run, String reason) {
+    assertThat(run.exit()).as("%s", run).isOne();
+    assertThat(run.err()).contains("Nothing was restored", reason, "--force", "can return");
   }
 
   @Test
@@ -201,18 +240,21 @@ class RestoreIntoTest {
     ring = LocalRing.create(target, 1, 8);
     ring.configure("/buckets/photos", "'n_val':2");
     ring.change(LocalRing.put("/buckets/carts/keys/bob", "salt"));
-    RestoreRun run = restore();
+    RestoreRun run = restore("--force");
     assertThat(run.exit()).isEqualTo(1);
     assertThat(run.err())
         .contains("bucket default/photos: n_val is 3 in the backup, but 2 in the ring")
         .contains("bucket default/carts: allow_mult is true in the backup, but false in the ring");
-    assertThat(restore("--keep-properties").err()).contains("carts").doesNotContain("photos");
+    assertThat(restore("--force", "--keep-properties").err())
+        .contains("carts")
+        .doesNotContain("photos");
     assertThat(ring.get("/types/tags").status()).isEqualTo(404);
     assertThat(ring.get(PHOTO).status()).isEqualTo(404);
     assertThat(replicas("orders")).isEqualTo(3);
 
     ring.configure("/buckets/carts", "'allow_mult':true");
-    assertThat(restore("--keep-properties").out()).contains("Unchanged: bucket default/photos");
+    assertThat(restore("--force", "--keep-properties").out())
+        .contains("Unchanged: bucket default/photos");
     assertEverythingIsRestored();
     assertThat(replicas("photos")).isEqualTo(2);
   }

@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -85,29 +84,30 @@ final class BackupUpload {
 
   /** The first scan precedes all changes of properties. */
   private void scan(Consumer<Bucket> action) {
-    if (hidden.isPresent()) scan(action, (key, siblings) -> {});
+    if (hidden.isPresent()) scan(action, (partition, key, siblings) -> {});
     else hidden = Optional.of(deletes.beforeWrites(backups.catalog(), keys -> scan(action, keys)));
   }
 
-  private void scan(Consumer<Bucket> onBucket, BiConsumer<Key, Siblings> onKey) {
+  private void scan(Consumer<Bucket> onBucket, DeleteChecks.Visitor onKey) {
     inBackups = new KeyCounts(nowMillis);
     Set<Bucket> known = new HashSet<>();
     forEachKey(
         "reading",
-        (key, siblings) -> {
+        (partition, key, siblings) -> {
           inBackups.add(key, siblings);
           if (known.add(key.bucket())) onBucket.accept(key.bucket());
           if (known.size() == MAX_KNOWN_BUCKETS) known.clear();
-          onKey.accept(key, siblings);
+          onKey.visit(partition, key, siblings);
         });
   }
 
-  private void forEachKey(String operation, BiConsumer<Key, Siblings> action) {
-    for (int partition = 0; partition < backups.partitions(); partition++) {
+  private void forEachKey(String operation, DeleteChecks.Visitor action) {
+    for (int next = 0; next < backups.partitions(); next++) {
+      int partition = next;
       backups.forEach(
           partition,
           (key, siblings) -> {
-            action.accept(key, siblings);
+            action.visit(partition, key, siblings);
             return true;
           });
       meter.show(operation, partition + 1, backups.partitions(), PARTITIONS);

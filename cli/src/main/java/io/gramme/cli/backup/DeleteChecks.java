@@ -1,6 +1,8 @@
 package io.gramme.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gramme.cli.copy.records.Content;
+import io.gramme.cli.copy.records.KeyText;
 import io.gramme.cli.copy.records.RecordSender;
 import io.gramme.cli.copy.records.RingProperties;
 import io.gramme.cli.copy.records.RingRecords;
@@ -15,21 +17,25 @@ import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
+import io.gramme.core.model.PrintableText;
 import io.gramme.core.ring.RingId;
 import io.gramme.service.backup.files.BackupManifest;
 import io.gramme.service.backup.files.BackupSelection;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
  * Compares a restore with the deletes of the ring that receives it. A restore sends old versions:
  * while the tombstone of a key exists, it hides them, and after its reaping they undo the delete.
- * Not thread-safe.
+ * Nothing shows a reaped delete, so the ring must have nothing but an {@link EarlierRun}. Not
+ * thread-safe.
  */
 final class DeleteChecks {
 
@@ -37,13 +43,23 @@ final class DeleteChecks {
       "To bring a bucket back, run %1$s export BUCKET --from-backup PATH -o FILE, and then %1$s import FILE --add-missing."
           .formatted(Program.NAME);
 
+  private static final String PRICE =
+      "keys that were deleted in this ring can return, and the backups can replace its values, also"
+          + " those of conditional and consistent writes.";
+
   /** This many buckets stay in memory. The others cost more requests. */
   private static final int MAX_KNOWN_BUCKETS = 10_000;
 
   /** One pass over the keys of the backups. */
   @FunctionalInterface
   interface Keys {
-    void forEach(BiConsumer<Key, Siblings> action);
+    void forEach(Visitor action);
+  }
+
+  /** Receives the keys of the backups, in the order of their partitions. */
+  @FunctionalInterface
+  interface Visitor {
+    void visit(int partition, Key key, Siblings siblings);
   }
 
   private final RingProperties ring;
@@ -52,8 +68,8 @@ final class DeleteChecks {
   private final Consumer<String> warnings;
   private final Map<String, Boolean> hasType = new HashMap<>();
   private final Map<Bucket, Boolean> isReadable = new HashMap<>();
-  private boolean isOwnRing;
   private boolean hasWarnedOfReads;
+  private HiddenValues hidden = HiddenValues.NONE;
 
   DeleteChecks(
       RingProperties ring, RingRecords records, boolean isForced, Consumer<String> warnings) {
@@ -77,7 +93,6 @@ final class DeleteChecks {
       if (!hasDirectory
           && backup.history().flatMap(it -> it.ring().id()).filter(this::isIdOfRing).isEmpty())
         continue;
-      isOwnRing = true;
       refuse(
           "this is the ring of the backups%s. Its tombstones would hide values, and keys that were deleted on purpose would return"
               .formatted(
@@ -88,25 +103,41 @@ final class DeleteChecks {
   }
 
   private boolean isIdOfRing(RingId id) {
+    return get("/internal/self").path("ring_id").asText().equals(id.hex());
+  }
+
+  private JsonNode get(String path) {
     try {
-      return ring.session().get("/internal/self").tree().path("ring_id").asText().equals(id.hex());
+      return ring.session().get(path).tree();
     } catch (NodeUnreachableException e) {
       throw new StoppedException(NodeResponse.Exit.UNREACHABLE, e.getMessage());
     }
   }
 
   /**
-   * Finds the values that the ring would hide, and warns if deleted keys can return.
+   * Finds the values that the ring would hide.
    *
-   * @throws StoppedException if there are any, unless the restore is forced; or if a read fails
+   * @throws StoppedException if there are any, or if the ring has keys from anything but an earlier
+   *     run, unless the restore is forced; or if a read fails
    */
   HiddenValues beforeWrites(BucketCatalog backup, Keys keys) {
-    HiddenValues hidden =
-        search(keys, (bucket, inRing, restored) -> hides(backup, bucket, inRing, restored));
+    if (isForced) warnings.accept("with --force, " + PRICE);
+    EarlierRun earlier = new EarlierRun();
+    compare(
+        keys,
+        pair -> {
+          Bucket bucket = pair.key().bucket();
+          if (isHidden(backup, pair)) hidden = hidden.with(pair.key());
+          earlier.add(pair, ruleOf(backup, bucket), backup.isConsistent(bucket.type()));
+        });
+    if (isForced) return hidden;
     if (hidden.keys() > 0) refuse(hidden.clause());
-    if (isOwnRing || hidden.keys() > 0 || mayHaveKeys(backup))
-      warnings.accept(
-          "the ring may already have keys. Those that were deleted in it can return from the backups.");
+    earlier.changed().ifPresent(key -> refuse("the ring has changed or deleted " + nameOf(key)));
+    earlier
+        .missing()
+        .filter(key -> mayHaveReaped())
+        .ifPresent(key -> refuse("the ring has keys, and may have deleted " + nameOf(key)));
+    requireAtMost(earlier.copies(), backup);
     return hidden;
   }
 
@@ -115,31 +146,45 @@ final class DeleteChecks {
    * one.
    */
   HiddenValues afterWrites(BucketCatalog backup, Keys keys) {
-    return search(
+    hidden = HiddenValues.NONE;
+    compare(
         keys,
-        (bucket, inRing, restored) -> inRing.isEmpty() || hides(backup, bucket, inRing, restored));
+        pair -> {
+          boolean isRemoved = pair.inRing().isEmpty() && !pair.restored().isDeleted();
+          if (isRemoved || isHidden(backup, pair)) hidden = hidden.with(pair.key());
+        });
+    return hidden;
+  }
+
+  private static boolean isHidden(BucketCatalog backup, RecordComparison.Pair pair) {
+    Siblings restored = pair.restored();
+    return !restored.isDeleted()
+        && HiddenValues.hides(pair.inRing(), restored, ruleOf(backup, pair.key().bucket()));
   }
 
   /** The bucket receives the properties of the backups. */
-  private static boolean hides(
-      BucketCatalog backup, Bucket bucket, Siblings inRing, Siblings restored) {
-    Reconciliation rule =
-        backup
-            .of(bucket)
-            .map(BucketProperties::reconciliation)
-            .orElse(Reconciliation.LAST_WRITE_WINS);
-    return HiddenValues.hides(inRing, restored, rule);
+  private static Reconciliation ruleOf(BucketCatalog backup, Bucket bucket) {
+    return backup
+        .of(bucket)
+        .map(BucketProperties::reconciliation)
+        .orElse(Reconciliation.LAST_WRITE_WINS);
   }
 
-  private HiddenValues search(Keys keys, HiddenValueSearch.Rule rule) {
-    try (HiddenValueSearch search = new HiddenValueSearch(records, rule)) {
+  private void compare(Keys keys, Consumer<RecordComparison.Pair> action) {
+    try (RecordComparison comparison = new RecordComparison(records, action)) {
       keys.forEach(
-          (key, siblings) -> {
+          (partition, key, siblings) -> {
             if (siblings.isEmpty() || siblings.isDeleted()) return;
-            if (hasType(key.bucket().type()) && isReadable(key.bucket())) search.add(key, siblings);
+            if (hasType(key.bucket().type()) && isReadable(key.bucket()))
+              comparison.add(partition, key, siblings);
           });
-      return search.result();
+      comparison.finish();
     }
+  }
+
+  /** Every member stores a reap mark before the first reaping. */
+  private boolean mayHaveReaped() {
+    return get("/internal/self").path("reap_mark_agreed").asLong(1) > 0;
   }
 
   /** A type that the restore creates has no tombstones. */
@@ -162,16 +207,24 @@ final class DeleteChecks {
     return false;
   }
 
-  /** A list that fails does not stop the restore, which may not need its replicas. */
-  private boolean mayHaveKeys(BucketCatalog backup) {
+  /** Requires that the ring has no keys beside the copies of an earlier run. */
+  private void requireAtMost(long copies, BucketCatalog backup) {
     Set<String> types = new TreeSet<>(backup.types());
-    try {
-      for (JsonNode name : ring.session().get("/types").tree().path("types"))
-        types.add(name.asText());
-      return types.stream().anyMatch(type -> hasType(type) && ring.hasKeys(Scope.ofType(type)));
-    } catch (NodeUnreachableException | StoppedException unknown) {
-      return true;
+    for (JsonNode name : get("/types").path("types")) types.add(name.asText());
+    AtomicLong keys = new AtomicLong();
+    BiConsumer<Key, Content> count =
+        (key, content) -> {
+          if (keys.incrementAndGet() > copies) refuse("the ring has other keys than the backups");
+        };
+    for (String type : types) {
+      if (!hasType(type) || !ring.hasKeys(Scope.ofType(type))) continue;
+      if (copies == 0 || hasWarnedOfReads) refuse("the ring has keys");
+      records.forEachBucket(type, bucket -> records.forEach(bucket, Optional.empty(), count));
     }
+  }
+
+  private static String nameOf(Key key) {
+    return PrintableText.of(new KeyText(key).arguments());
   }
 
   private void refuse(String reason) {
@@ -181,6 +234,7 @@ final class DeleteChecks {
         String.join(
             System.lineSeparator(),
             "Nothing was restored: " + reason + ".",
-            REMEDY + " --force sends the keys anyway."));
+            "Restore into a new ring. " + REMEDY,
+            "--force sends the keys anyway. Then " + PRICE));
   }
 }

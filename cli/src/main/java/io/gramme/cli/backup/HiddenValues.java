@@ -35,10 +35,9 @@ record HiddenValues(long keys, List<Key> examples) {
         .anyMatch(tombstone -> restored.values().anyMatch(tombstone::supersedes));
   }
 
-  HiddenValues with(List<Key> more) {
+  HiddenValues with(Key key) {
     return new HiddenValues(
-        keys + more.size(),
-        Stream.concat(examples.stream(), more.stream()).limit(MAX_EXAMPLES).toList());
+        keys + 1, Stream.concat(examples.stream(), Stream.of(key)).limit(MAX_EXAMPLES).toList());
   }
 
   /** The finding as a part of a sentence. */

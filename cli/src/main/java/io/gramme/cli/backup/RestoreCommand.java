@@ -76,11 +76,11 @@ public final class RestoreCommand {
   private static final Option WHOLE_CLUSTER =
       Option.flag(
           "--whole-cluster",
-          "With --data: all members are restored from backups, and form another ring than the original.");
+          "With --data: all members are restored from backups, and form another ring. Writes and deletes since each backup can be lost.");
   private static final Option FORCE =
       Option.flag(
           "--force",
-          "Restore although deleted keys can return; with --into also into the ring of the backups, or where tombstones hide values.");
+          "Use an outdated backup, or a ring that has keys. Deleted keys can return, and conditional and consistent writes can be lost.");
 
   private static final String WHOLE_CLUSTER_RISK =
       "consistent types lose their guarantee across this restore. Writes since the backup are lost,"
@@ -202,7 +202,8 @@ public final class RestoreCommand {
           Exit.REFUSED,
           objection.get()
               + ". Start the node with an empty data directory instead: its peers send its data."
-              + " Or use --whole-cluster if you restore all members, or --force if deleted keys can return.");
+              + " Or use --whole-cluster if you restore all members, or --force if deleted keys can"
+              + " return, also in consistent types.");
     if (backup.hasConsistentTypes()) warnOfConsistentTypes(objection.isPresent());
     if (has(FORCE)) warn(FORCE_REVIVES);
     Extent extent = has(WHOLE_CLUSTER) ? Extent.WHOLE_RING : Extent.ONE_NODE;
@@ -317,6 +318,7 @@ public final class RestoreCommand {
         new DeleteChecks(ring, new RingRecords(session, retries), has(FORCE), this::warn);
     deletes.requireOtherRing(selection, sender);
     try (BackupSet backups = open(selection)) {
+      if (!has(FORCE)) backups.leftOut().requireNoneNamed("Nothing was restored");
       backups.leftOut().warnings().forEach(this::warn);
       List<String> consistent = backups.catalog().consistentTypes();
       if (!consistent.isEmpty()) warn(INTO_RISK.formatted(Names.first(consistent)));

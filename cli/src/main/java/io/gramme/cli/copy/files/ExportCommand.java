@@ -35,6 +35,7 @@ final class ExportCommand {
   private final Console console;
   private final boolean isVerifying;
   private final boolean isJson;
+  private final boolean isForced;
   private final Optional<Path> path;
   private final List<Path> backups;
   private final Optional<Path> work;
@@ -46,6 +47,7 @@ final class ExportCommand {
     this.console = session.console();
     this.isVerifying = parsed.has(VERIFY.name());
     this.isJson = parsed.has(Program.JSON);
+    this.isForced = parsed.has(FileCommands.FORCE.name());
     this.path = parsed.path(OUTPUT).filter(it -> !it.toString().equals(InputFile.STANDARD_INPUT));
     List<String> buckets = parsed.arguments().stream().distinct().sorted().toList();
     boolean isDefaultType = !buckets.isEmpty() && !parsed.has(TYPE.name());
@@ -55,7 +57,8 @@ final class ExportCommand {
     this.work = parsed.path(WORK);
     GivenOptions given = new GivenOptions(parsed);
     this.choice = new FormatChoice(given, selection);
-    if (backups.isEmpty()) given.reject("an export without " + FROM_BACKUP.name(), WORK);
+    if (backups.isEmpty())
+      given.reject("an export without " + FROM_BACKUP.name(), WORK, FileCommands.FORCE);
     else given.reject(FROM_BACKUP.name() + "; compare the file with import --verify", VERIFY);
   }
 
@@ -74,7 +77,7 @@ final class ExportCommand {
   private ExportSource open() {
     if (backups.isEmpty()) return new ExportedRing(session, selection);
     return InterruptNotice.during(
-        () -> ExportedBackups.open(backups, work, selection, console),
+        () -> ExportedBackups.open(backups, work, isForced, selection, console),
         "The export was interrupted. Repeat the command.",
         console,
         isJson && path.isPresent());

@@ -80,11 +80,16 @@ final class ExportedBackups implements ExportSource {
    *
    * @param paths see {@link BackupSelection#of}
    * @param work the parent of a temporary folder; empty for that of the system
+   * @param isForced whether the operator accepts backups that can bring deleted keys back
    * @throws IllegalArgumentException if a path does not exist
-   * @throws StoppedException if a backup is damaged, or they do not cover the selection
+   * @throws StoppedException if a backup is damaged or outdated, or they do not cover the selection
    */
   static ExportedBackups open(
-      List<Path> paths, Optional<Path> work, Selection selection, Console console) {
+      List<Path> paths,
+      Optional<Path> work,
+      boolean isForced,
+      Selection selection,
+      Console console) {
     // The option takes all words that follow it.
     for (Path path : paths.subList(1, paths.size()))
       if (Files.notExists(path))
@@ -94,6 +99,7 @@ final class ExportedBackups implements ExportSource {
     try {
       BackupSet backups = open(BackupSelection.of(paths), work, console.meter());
       try {
+        if (!isForced) backups.leftOut().requireNoneNamed("Nothing was exported");
         return new ExportedBackups(backups, selection, console);
       } catch (RuntimeException e) {
         backups.close();

@@ -80,9 +80,13 @@ public final class FileCommands {
   static final Option INTO =
       new Option("--into", "BUCKET", "Store one bucket of an export under this name.");
   static final Option ADD_MISSING =
-      Option.flag("--add-missing", "The bucket can have keys. Store only those that it lacks.");
+      Option.flag(
+          "--add-missing",
+          "The bucket can have keys. Store only those that it lacks, also deleted ones.");
   static final Option OVERWRITE =
-      Option.flag("--overwrite", "The bucket can have keys. Replace their values.");
+      Option.flag(
+          "--overwrite",
+          "The bucket can have keys. Replace their values, also newer and deleted ones.");
   static final Option DRY_RUN =
       Option.flag("--dry-run", "Needs no node: show how the file is read, and what is rejected.");
   static final Option STATE =
@@ -117,6 +121,10 @@ public final class FileCommands {
           "--work",
           "DIR",
           "With --from-backup: folder for temporary files (default: that of the system).");
+  static final Option FORCE =
+      Option.flag(
+          "--force",
+          "With --from-backup: read outdated backups that you name. The file can have deleted keys.");
 
   private FileCommands() {}
 
@@ -154,7 +162,7 @@ public final class FileCommands {
         .withExample("export --type siblings carts")
         .withExample("export people --format csv -o people.csv")
         .withExample("export people --from-backup /var/backups/gramme -o people.jsonl")
-        .with(OUTPUT, TYPE, VERIFY, FROM_BACKUP, WORK)
+        .with(OUTPUT, TYPE, VERIFY, FROM_BACKUP, WORK, FORCE)
         .with(FormatChoice.FORMAT, FormatChoice.SEPARATOR, FormatChoice.COLUMNS)
         .with(
             FormatChoice.KEY_COLUMN,

@@ -2,6 +2,7 @@ package io.gramme.service.backup.files;
 
 import io.gramme.cluster.ringstate.RingState;
 import io.gramme.core.model.NodeId;
+import io.gramme.storage.engine.DirectoryRefusedException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -18,7 +19,8 @@ import java.util.TreeMap;
  *
  * <p>The backup of a former member is left out, unless the operator has named it. It stays in a
  * shared folder, and has keys that the ring has deleted and reaped since. The same holds for a
- * member's backup that is older than a reaping, unless the operator has named its file.
+ * member's backup that is older than a reaping, unless the operator has named its file. A pattern
+ * of the shell names them too, so a command that uses their keys also needs {@code --force}.
  */
 public final class LeftOutBackups {
 
@@ -29,7 +31,9 @@ public final class LeftOutBackups {
   private final Set<Path> manifests = new HashSet<>();
   private final SortedMap<NodeId, Path> ofFormerMembers = new TreeMap<>();
   private final Map<Path, NodeId> outdated = new LinkedHashMap<>();
-  private final Map<Path, NodeId> outdatedButNamed = new LinkedHashMap<>();
+
+  /** The backups that can bring deleted keys back and are read, each with the reason. */
+  private final Map<Path, String> named = new LinkedHashMap<>();
 
   /**
    * Decides on each backup.
@@ -53,10 +57,13 @@ public final class LeftOutBackups {
     List<BackupManifest> peers = others.values().stream().map(UnpackedBackup::backup).toList();
     others.forEach(
         (manifest, each) -> {
-          if (isOfFormerMember(each, state) || !BackupAge.canReviveKeys(each.backup(), peers))
-            return;
-          boolean isNamed = selection.namedFiles().contains(manifest);
-          (isNamed ? outdatedButNamed : outdated).put(manifest, each.node());
+          if (isOfFormerMember(each, state)) {
+            named.put(manifest, "backup of %s is that of a former member".formatted(each.node()));
+          } else if (BackupAge.canReviveKeys(each.backup(), peers)) {
+            if (selection.namedFiles().contains(manifest))
+              named.put(manifest, OUTDATED.formatted(each.node()));
+            else outdated.put(manifest, each.node());
+          }
         });
     manifests.addAll(outdated.keySet());
   }
@@ -77,26 +84,39 @@ public final class LeftOutBackups {
     outdated.forEach(
         (manifest, node) ->
             sentences.add(
-                ("The %s, and is left out. If it has the only copy of keys, also name %s; deleted"
-                        + " keys can then return.")
+                ("The %s, and is left out. If it has the only copy of keys, also name %s, and add"
+                        + " --force; deleted keys can then return.")
                     .formatted(OUTDATED.formatted(node), manifest)));
     ofFormerMembers.forEach(
         (node, manifest) ->
             sentences.add(
                 ("The backup of the former member %s is left out. If it has the only copy of keys"
-                        + " (n_val 1 after force-remove), also name %s; deleted keys can then"
-                        + " return.")
+                        + " (n_val 1 after force-remove), also name %s, and add --force; deleted keys"
+                        + " can then return.")
                     .formatted(node, manifest.getParent())));
     return sentences;
   }
 
-  /** A warning on each outdated backup that is read, because the operator has named its file. */
+  /** A warning on each backup that is read only because the operator has named it. */
   public List<String> warnings() {
-    return outdatedButNamed.entrySet().stream()
+    return named.entrySet().stream()
         .map(
-            each ->
-                "the %s, so deleted keys can return from %s."
-                    .formatted(OUTDATED.formatted(each.getValue()), each.getKey()))
+            it ->
+                "the %s, so deleted keys can return from %s.".formatted(it.getValue(), it.getKey()))
         .toList();
+  }
+
+  /**
+   * Requires that there are no {@link #warnings}.
+   *
+   * @param outcome the beginning of the refusal
+   * @throws DirectoryRefusedException with the warnings and the choices
+   */
+  public void requireNoneNamed(String outcome) {
+    if (named.isEmpty()) return;
+    List<String> lines = new ArrayList<>(warnings());
+    lines.replaceAll(warning -> outcome + ": " + warning);
+    lines.add("Name only the backups of one run of backup --all, or add --force to accept that.");
+    throw new DirectoryRefusedException(String.join(System.lineSeparator(), lines));
   }
 }

@@ -254,6 +254,8 @@ class BackupSetTest {
       try (BackupSet set = open(named)) {
         assertThat(contents(set)).hasSize(2);
         assertThat(set.leftOut().sentences()).isEmpty();
+        assertThatThrownBy(() -> set.leftOut().requireNoneNamed("Refused"))
+            .hasMessageContainingAll("former member", "--force");
         assertThat(set.coverage().sentences()).anyMatch(each -> each.matches(".*eve.*can return."));
       }
   }
@@ -309,6 +311,8 @@ class BackupSetTest {
           .singleElement()
           .asString()
           .contains("deleted keys can return");
+      assertThatThrownBy(() -> set.leftOut().requireNoneNamed("Refused"))
+          .hasMessageContainingAll(old.toString(), "--force");
     }
   }
 
