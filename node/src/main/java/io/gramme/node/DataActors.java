@@ -45,7 +45,8 @@ final class DataActors {
             settings.limits().vectorEntries(),
             settings.limits().siblings(),
             settings.limits().objectBytes(),
-            new StateLimits(settings.limits().stateBytes(), settings.limits().pendingRemoves()));
+            new StateLimits(settings.limits().stateBytes(), settings.limits().pendingRemoves()),
+            dependencies.view()::writesFormat6);
   }
 
   Behavior<VnodeProtocol.Command> vnodes(Fences fences) {

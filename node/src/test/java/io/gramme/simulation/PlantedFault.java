@@ -66,6 +66,8 @@ public enum PlantedFault {
   EXPIRED_STATE_BECOMES_TOMBSTONE,
   /** An update merges a map that has expired, unless the scan has emptied it. */
   UPDATE_REVIVES_EXPIRED_STATE,
+  /** A version drops the concurrent states that end before its time, as before format 6. */
+  TIME_OF_UPDATE_ENDS_STATES,
   /** An update of an expiring map drops the deletes beside it. */
   EXPIRY_DROPS_A_DELETE,
   /** A query reads one replica of each partition, as in Riak. */

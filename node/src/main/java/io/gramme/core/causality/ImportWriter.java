@@ -49,7 +49,7 @@ public record ImportWriter(long writerId, long run) {
    * @param replaced stored versions that they supersede, beside those of earlier runs
    */
   public VersionVector past(Siblings replaced) {
-    VersionVector past = replaced.withoutEmptied().seen().withoutRequests();
+    VersionVector past = replaced.withoutExpired().seen().withoutRequests();
     // A renewal may be under way. Those of its own versions would add an entry with each run.
     for (Version version : replaced.versions())
       if (!hasCreated(version)) past = past.join(RenewedVersion.allOf(version));

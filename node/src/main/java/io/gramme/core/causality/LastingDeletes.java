@@ -70,6 +70,6 @@ record LastingDeletes(Siblings states, Siblings deletes) {
         rest.root().isEmpty()
             ? new Tombstone()
             : new DataTypeState(type, false, Blob.wrap(rest.encoded()));
-    return Optional.of(new Version(dot, state.time(), past, payload));
+    return Optional.of(new Version(dot, state.time(), past, payload).with(state.stateTimes()));
   }
 }

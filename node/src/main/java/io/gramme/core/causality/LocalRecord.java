@@ -58,6 +58,9 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
    * @param time time of the request
    * @param requests computes the version's request entries for its dot
    * @param expiry earliest end of the key; a lifetime counts from the time of the version
+   * @param maxBeginMillis latest begin of a key that does not exist. A client's fast clock must not
+   *     end the states that this record lacks
+   * @param writesFormat6 whether the version may have {@link StateTimes}
    */
   public record Update(
       DataType type,
@@ -65,7 +68,9 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
       VersionVector seen,
       HybridTime time,
       Function<Dot, RequestEntries> requests,
-      Expiry expiry) {
+      Expiry expiry,
+      long maxBeginMillis,
+      boolean writesFormat6) {
 
     /** An update without a lifetime. */
     public Update(
@@ -74,7 +79,7 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
         VersionVector seen,
         HybridTime time,
         Function<Dot, RequestEntries> requests) {
-      this(type, edit, seen, time, requests, Expiry.NEVER);
+      this(type, edit, seen, time, requests, Expiry.NEVER, Long.MAX_VALUE, true);
     }
   }
 
@@ -183,12 +188,14 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
     Expiry end = update.expiry().writtenAt(versionTime.millis());
     LastingDeletes parts = LastingDeletes.of(current, before);
     Payload payload = new StateExpiry(parts.states()).payloadOf(update.type(), after, end);
+    StateTimes times = timesOf(update, parts.states(), versionTime.millis());
     if (!(payload instanceof DataTypeState state && state.expiry() instanceof Expiry.At)) {
       if (!after.exists()) past = past.join(new StateExpiry(siblings).seenByRemains());
-      Version version = new Version(dot, versionTime, past, payload);
+      Version version = new Version(dot, versionTime, past, payload).with(times);
       return new Updated(with(version, incarnation), version, before, after);
     }
-    Version version = new Version(dot, versionTime, parts.pastOf(dot, versionTime, past), payload);
+    Version version =
+        new Version(dot, versionTime, parts.pastOf(dot, versionTime, past), payload).with(times);
     Siblings delete =
         parts
             .beside(version, update.type(), update.edit().removed(), past)
@@ -197,10 +204,17 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
     return new Updated(merge(delete).with(version, incarnation), version, before, after);
   }
 
-  /** The siblings that an update at some time merges: all but the states of an expired key. */
+  private StateTimes timesOf(Update update, Siblings merged, long millis) {
+    if (!update.writesFormat6()) return StateTimes.NONE;
+    return new StateTimes(
+        new StateExpiry(merged).nextBegin(Math.min(millis, update.maxBeginMillis())),
+        new StateExpiry(siblings).nextCutoff(millis));
+  }
+
+  /** The siblings that an update at some time merges: all but the expired states. */
   public Siblings currentAt(HybridTime time) {
     return siblings.hasExpiringState()
-        ? siblings.asOf(time.atLeastAfter(siblings.latestTime()).millis()).withoutEmptied()
+        ? siblings.asOf(time.atLeastAfter(siblings.latestTime()).millis()).withoutExpired()
         : siblings;
   }
 

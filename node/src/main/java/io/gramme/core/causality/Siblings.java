@@ -91,7 +91,7 @@ public record Siblings(List<Version> versions) {
 
   /**
    * The siblings with tombstones in place of expired values; for these, the result is the same
-   * before and after a merge. States are emptied when the last of them has ended.
+   * before and after a merge. States are emptied by rule 1 of {@link StateExpiry}.
    *
    * @param nowMillis milliseconds since 1970
    */
@@ -119,16 +119,14 @@ public record Siblings(List<Version> versions) {
   }
 
   /** The versions that count for the state of a convergent data type. */
-  Siblings withoutEmptied() {
-    return hasExpiringState() ? new StateExpiry(this).withoutEmptied() : this;
+  Siblings withoutExpired() {
+    return hasExpiringState() ? new StateExpiry(this).withoutExpired() : this;
   }
 
   /** The first time at which {@link #asOf} changes anything, in milliseconds since 1970. */
   public OptionalLong firstExpiryMillis() {
     OptionalLong first =
-        hasExpiringState() && stateExpiry() instanceof Expiry.At at
-            ? OptionalLong.of(at.millis())
-            : OptionalLong.empty();
+        hasExpiringState() ? new StateExpiry(this).firstGap() : OptionalLong.empty();
     for (Version version : versions) {
       OptionalLong next = version.expiresMillis();
       if (next.isPresent() && (first.isEmpty() || next.getAsLong() < first.getAsLong()))
@@ -177,7 +175,7 @@ public record Siblings(List<Version> versions) {
 
   /** What a client that reads these siblings sends with its next write. */
   public VersionVector context() {
-    VersionVector seen = withoutEmptied().seen();
+    VersionVector seen = withoutExpired().seen();
     RequestEntries requests = seen.requests();
     RequestEntries bounded = requests.retained(RequestEntries.Limits.VALUE, 0);
     return bounded == requests ? seen : seen.withRequests(bounded);
@@ -291,7 +289,7 @@ public record Siblings(List<Version> versions) {
     // One state can remove what another contains, so several states are merged first.
     return !isEmpty()
         && !(isState
-            && (versions.size() == 1 || Twins.existsByRoots(withoutEmptied()) || state().exists()));
+            && (versions.size() == 1 || Twins.existsByRoots(withoutExpired()) || state().exists()));
   }
 
   /** The convergent data type of the key; empty for ordinary values and tombstones alone. */
@@ -316,7 +314,7 @@ public record Siblings(List<Version> versions) {
 
   /** The merged state of a key with a convergent data type. */
   public State state() {
-    Siblings counted = withoutEmptied();
+    Siblings counted = withoutExpired();
     if (counted.isEmpty()) return State.EMPTY;
     return counted.size() == 1 ? counted.versions.get(0).state() : Twins.merged(counted);
   }

@@ -31,11 +31,19 @@ import java.util.OptionalLong;
  *     its request entry
  * @param payload value with its expiry time, tombstone, or state of a convergent data type
  * @param lineage {@link Lineage#NONE} for a plain write
+ * @param stateTimes {@link StateTimes#NONE} unless an update of a convergent data type has written
+ *     it
  */
 public record Version(
-    Dot dot, HybridTime time, VersionVector past, Payload payload, Lineage lineage) {
+    Dot dot,
+    HybridTime time,
+    VersionVector past,
+    Payload payload,
+    Lineage lineage,
+    StateTimes stateTimes) {
 
   private static final int MAX_BYTES_BESIDE_CONTENT = 64;
+  private static final int MAX_STATE_TIMES_BYTES = 15;
   private static final int MAX_LENGTH_BYTES = 5;
 
   private static final int VALUE = 0;
@@ -50,6 +58,9 @@ public record Version(
   /** Since format 6. The lineage follows, and then a payload of another kind. */
   private static final int WITH_LINEAGE = 8;
 
+  /** Since format 6. The times of a state follow, and then a payload of another kind. */
+  private static final int WITH_STATE_TIMES = 9;
+
   static final int MIN_BYTES = 19;
 
   public Version {
@@ -62,6 +73,13 @@ public record Version(
       throw new IllegalArgumentException("version " + dot + " has an update instead of a state");
     if (payload instanceof DataTypeState state && state.expiry().hasPassed(time.millis()))
       throw new IllegalArgumentException("version " + dot + " has a state that ends before it");
+    if (!stateTimes.fits(time))
+      throw new IllegalArgumentException("version " + dot + " has a begin or cutoff after it");
+  }
+
+  /** A version that no update of a convergent data type has written. */
+  public Version(Dot dot, HybridTime time, VersionVector past, Payload payload, Lineage lineage) {
+    this(dot, time, past, payload, lineage, StateTimes.NONE);
   }
 
   /** The version of a plain write. */
@@ -80,7 +98,16 @@ public record Version(
 
   /** Another form of this version. */
   public Version with(Payload form) {
-    return new Version(dot, time, past, form, lineage);
+    return new Version(dot, time, past, form, lineage, stateTimes);
+  }
+
+  Version with(StateTimes times) {
+    return new Version(dot, time, past, payload, lineage, times);
+  }
+
+  /** Whether version 0.6.0 cannot read it. */
+  public boolean needsFormat6() {
+    return !lineage.isNone() || !stateTimes.isNone();
   }
 
   public boolean isTombstone() {
@@ -164,6 +191,7 @@ public record Version(
     out.writeLong(dot.writerId()).writeVarLong(dot.counter()).writeLong(time.packed());
     past.writeTo(out);
     if (!lineage.isNone()) lineage.writeTo(out.writeByte(WITH_LINEAGE));
+    if (!stateTimes.isNone()) stateTimes.writeTo(out.writeByte(WITH_STATE_TIMES));
     writePayload(payload, out);
   }
 
@@ -172,7 +200,8 @@ public record Version(
     long bytes =
         MAX_BYTES_BESIDE_CONTENT
             + (long) past.size() * VersionVector.MAX_ENTRY_BYTES
-            + lineage.maxEncodedBytes();
+            + lineage.maxEncodedBytes()
+            + (stateTimes.isNone() ? 0 : MAX_STATE_TIMES_BYTES);
     if (payload instanceof DataTypeState content) return bytes + content.state().size();
     if (payload instanceof DataTypeUpdate update) return bytes + update.operation().size();
     if (!(payload instanceof Value value)) return bytes;
@@ -234,9 +263,17 @@ public record Version(
       HybridTime time = new HybridTime(in.readLong());
       VersionVector past = VersionVector.readFrom(in);
       int kind = in.readByte();
-      if (kind != WITH_LINEAGE) return new Version(dot, time, past, readPayload(kind, in));
-      Lineage lineage = Lineage.readFrom(in);
-      return new Version(dot, time, past, readPayload(in), lineage);
+      Lineage lineage = Lineage.NONE;
+      if (kind == WITH_LINEAGE) {
+        lineage = Lineage.readFrom(in);
+        kind = in.readByte();
+      }
+      StateTimes times = StateTimes.NONE;
+      if (kind == WITH_STATE_TIMES) {
+        times = StateTimes.readFrom(in);
+        kind = in.readByte();
+      }
+      return new Version(dot, time, past, readPayload(kind, in), lineage, times);
     } catch (IllegalArgumentException e) {
       throw new MalformedBytesException("invalid version: " + e.getMessage());
     }

@@ -35,7 +35,7 @@ public record EntryDigest(long keyHash, long digest) {
     Hasher hasher = Hashing.murmur3_128().newHasher().putLong(keyHash);
     for (Version version : siblings.versions()) {
       hasher.putLong(version.dot().writerId()).putLong(version.dot().counter());
-      // Beside a live state no scan empties a state, so a repair must spread that form.
+      // Beside a live state other scans may not empty it, so a repair must spread that form.
       if (version.isEmptiedState() && siblings.values().findAny().isPresent())
         hasher.putBoolean(true);
     }

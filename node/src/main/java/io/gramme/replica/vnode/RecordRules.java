@@ -17,6 +17,7 @@ import io.gramme.platform.stats.NodeStats;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.MergeCause;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
@@ -28,16 +29,26 @@ import java.util.function.LongSupplier;
  * @param siblingLimit maximum number of siblings after a write
  * @param objectBytesLimit maximum size of all values of a key after a write
  * @param states limits of keys with a convergent data type
+ * @param writesFormat6 whether a new version may have a form that version 0.6.0 cannot read
  */
 public record RecordRules(
-    int vectorLimit, int siblingLimit, long objectBytesLimit, StateLimits states) {
+    int vectorLimit,
+    int siblingLimit,
+    long objectBytesLimit,
+    StateLimits states,
+    BooleanSupplier writesFormat6) {
 
   public RecordRules {
     if (vectorLimit < 1 || siblingLimit < 1 || objectBytesLimit < 1)
       throw new IllegalArgumentException("limits below 1");
   }
 
-  /** Rules with the default limits of convergent data types. */
+  /** Rules of a ring that writes format 6. */
+  public RecordRules(int vectorLimit, int siblingLimit, long objectBytesLimit, StateLimits states) {
+    this(vectorLimit, siblingLimit, objectBytesLimit, states, () -> true);
+  }
+
+  /** Such rules with the default limits of convergent data types. */
   public RecordRules(int vectorLimit, int siblingLimit, long objectBytesLimit) {
     this(vectorLimit, siblingLimit, objectBytesLimit, StateLimits.DEFAULT);
   }

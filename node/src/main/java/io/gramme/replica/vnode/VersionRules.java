@@ -190,10 +190,18 @@ record VersionRules(
                 read,
                 identity().time(),
                 dot -> requests.apply(inheritable, dot),
-                operation instanceof Operation.Delete ? KEEPS_END : update.lifetime().expiry()),
+                operation instanceof Operation.Delete ? KEEPS_END : update.lifetime().expiry(),
+                maxBeginMillis(),
+                limits.writesFormat6().getAsBoolean()),
             source.incarnation(),
             source.writerIds());
     return withinLimits(operation, updated);
+  }
+
+  private long maxBeginMillis() {
+    return source.clock().time().isDisputed()
+        ? Long.MAX_VALUE
+        : source.wallMillis() + source.clock().maxLeadMillis();
   }
 
   /** Only a replica that has the earlier copy of an update can raise the times of its texts. */
@@ -207,7 +215,9 @@ record VersionRules(
             VersionVector.EMPTY,
             identity().time(),
             dot -> kept,
-            KEEPS_END);
+            KEEPS_END,
+            maxBeginMillis(),
+            limits.writesFormat6().getAsBoolean());
     LocalRecord.Updated updated = record.update(raising, source.incarnation(), source.writerIds());
     if (!updated.after().root().equals(updated.before().root()))
       return new Change.Store(updated.record(), 0, 0, 0);
@@ -256,7 +266,7 @@ record VersionRules(
   }
 
   private Change withinLimits(Operation operation, LocalRecord.Updated updated) {
-    long bytes = updated.record().siblings().dataBytes();
+    long bytes = updated.record().currentAt(updated.version().time()).dataBytes();
     StateLimits states = limits.states();
     // A remove can add a writer id, a waiting context, or the fields above the removed node. It has
     // more room, so that a client can reduce a full state.

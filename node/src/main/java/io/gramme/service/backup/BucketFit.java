@@ -33,7 +33,7 @@ record BucketFit(
     if (isOldCounter(item) && item.siblings().hasExpiringState())
       return theType("has no counters that expire");
     List<Version> versions = item.siblings().versions();
-    if (!writesFormat6 && versions.stream().anyMatch(each -> !each.lineage().isNone()))
+    if (!writesFormat6 && versions.stream().anyMatch(Version::needsFormat6))
       return Optional.of(
           "the records need format 6, which this ring does not use yet: upgrade all its members to"
               + " 0.7.0 or later, then continue");

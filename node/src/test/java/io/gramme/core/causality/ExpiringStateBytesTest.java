@@ -55,6 +55,18 @@ class ExpiringStateBytesTest {
         .isInstanceOf(MalformedBytesException.class);
   }
 
+  @Test
+  void writesTheTimesOfAStateBeforeItsPayload() {
+    Version version =
+        new Version(new Dot(1, 1), HybridTime.ofMillis(200), VersionVector.EMPTY, STATE)
+            .with(new StateTimes(129, 5));
+    byte[] written = ByteWriter.bytesOf(version::writeTo);
+
+    assertThat(written).endsWith(bytes("09 8101 05 06 ac02 00 03 01 026162"));
+    assertThat(Version.readFrom(ByteReader.of(written))).isEqualTo(version);
+    assertThatThrownBy(() -> version.with(new StateTimes(1, 201))).hasMessageContaining("cutoff");
+  }
+
   /** Two such states would drop each other. */
   @Test
   void rejectsStateThatEndsBeforeItsVersion() {

@@ -35,9 +35,9 @@ class DeleteBesideExpiryTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void deleteOutlastsTheNextContent(boolean scans) {
+  void deleteOutlastsTheNextContent(boolean dropsIt) {
     ann.deleteAt(3).at(4, adding("milk", 9)).at(5, adding("jam", 9));
-    if (scans) ann.scanAt(20);
+    if (dropsIt) ann.scanAt(20).at(21, adding("pen", 9));
 
     assertThat(healed()).containsExactly("pen");
   }
@@ -115,7 +115,8 @@ class DeleteBesideExpiryTest {
     return ann.at(4, adding("milk", 9)).siblings();
   }
 
+  /** The split lasts until Ann has emptied her content. */
   private List<String> healed() {
-    return bob.at(30, adding("pen", 99)).receive(ann.siblings()).readAt(30);
+    return bob.at(30, adding("pen", 99)).receive(ann.scanAt(20).siblings()).readAt(30);
   }
 }

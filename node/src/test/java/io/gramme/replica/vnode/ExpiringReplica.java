@@ -32,15 +32,21 @@ import java.util.stream.Stream;
 /** One replica of a set or counter that expires. All times are seconds since 1970. */
 final class ExpiringReplica {
 
-  private static final RecordRules RULES = new RecordRules(20, 100, 1 << 20);
   private static final ReplicationPolicy POLICY =
       new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS);
 
   private final Random writerIds;
+  private boolean writesFormat6 = true;
+  private final RecordRules rules =
+      new RecordRules(20, 100, 1 << 20, StateLimits.DEFAULT, () -> writesFormat6);
   private LocalRecord record = LocalRecord.NONE;
 
   ExpiringReplica(long seed) {
     writerIds = new Random(seed);
+  }
+
+  void writeFormat6(boolean writes) {
+    writesFormat6 = writes;
   }
 
   /** An update with a lifetime; 0 for none. */
@@ -93,16 +99,16 @@ final class ExpiringReplica {
     var source =
         new VersionSource(
             identity, millis, new HybridClock(() -> millis, 60_000), 1, writerIds::nextLong);
-    return RULES.createVersion(record, seen, update, POLICY, source);
+    return rules.createVersion(record, seen, update, POLICY, source);
   }
 
   ExpiringReplica receive(Siblings others) {
-    record = ((Change.Store) RULES.merge(record, others, POLICY, MergeCause.WRITE)).record();
+    record = ((Change.Store) rules.merge(record, others, POLICY, MergeCause.WRITE)).record();
     return this;
   }
 
   ExpiringReplica scanAt(int second) {
-    record = RULES.expire(record, time(second).millis()).record();
+    record = rules.expire(record, time(second).millis()).record();
     return this;
   }
 

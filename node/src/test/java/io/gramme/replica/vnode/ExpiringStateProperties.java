@@ -42,16 +42,19 @@ class ExpiringStateProperties {
     }
   }
 
-  /** The clocks of the replicas differ by seconds. */
+  /** The clocks of the replicas differ by seconds. Half of the histories mix both formats. */
   private static List<Siblings> history(Random random) {
     List<ExpiringReplica> replicas =
         Stream.generate(() -> new ExpiringReplica(random.nextLong())).limit(3).toList();
     List<Siblings> stored = new ArrayList<>(List.of(Siblings.NONE));
+    boolean isMixed = random.nextBoolean();
+    int shortest = random.nextBoolean() ? 1 : 5;
     for (int step = 1; step < SECONDS; step++) {
       int number = random.nextInt(replicas.size());
       ExpiringReplica replica = replicas.get(number);
+      replica.writeFormat6(!isMixed || random.nextBoolean());
       int second = step + 2 * number;
-      int lifetime = random.nextInt(10) == 0 ? 0 : 5 + random.nextInt(8);
+      int lifetime = random.nextInt(10) == 0 ? 0 : shortest + random.nextInt(shortest + 3);
       String element = "e" + random.nextInt(4);
       VersionVector read =
           (random.nextBoolean() ? replica.siblings() : any(stored, random)).context();

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.core.causality.Identities;
 import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.Version;
 import io.gramme.core.causality.VersionVector;
 import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.datatypes.DataValue;
@@ -53,7 +54,53 @@ class ExpiringStateTest {
   void expiredContentStaysAwayWhenAReplicaWithoutARecordUpdates(int lifetime) {
     ann.at(1, adding("a", 9)).receive(bob.at(12, adding("c", lifetime)).siblings());
     assertThat(ann.readAt(12)).containsExactly("c");
-    assertThat(ann.siblings()).isEqualTo(bob.siblings());
+    assertThat(ann.readAt(9)).as("by a slow clock").containsExactly("c");
+    assertThat(ann.scanAt(12).at(13, adding("d", lifetime)).siblings().size()).isOne();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 9, 3_600})
+  void updateStaysWhileTheOtherSideOfASplitKeepsItsKeyAlive(int lifetime) {
+    bob.receive(ann.at(1, adding("tea", 9)).siblings());
+    ann.at(2, adding("jam", 9)).at(3, removing("tea", 9));
+    for (int second = 4; second < 30; second += 5) bob.at(second, adding("milk", lifetime));
+
+    assertThat(bob.receive(ann.siblings()).readAt(30)).containsExactly("jam", "milk");
+  }
+
+  @Test
+  void updateStaysWhenItsOwnReplicaFindsTheKeyExpiredBeforeTheMerge() {
+    bob.at(1, adding("milk", 99));
+    ann.at(2, adding("jam", 9)).at(20, adding("egg", 2)).at(30, adding("tea", 9));
+    assertThat(ann.readAt(30)).containsExactly("tea");
+
+    assertThat(ann.receive(bob.siblings()).readAt(30)).containsExactly("egg", "jam", "milk", "tea");
+  }
+
+  @Test
+  void deleteEndsNoUpdateThatItHasNotRead() {
+    ann.at(1, adding("jam", 9)).receive(bob.at(2, adding("milk", 99)).siblings());
+    cat.at(20, adding("tea", 9)).deleteAt(21);
+
+    assertThat(ann.receive(cat.siblings()).readAt(22)).containsExactly("jam", "milk");
+  }
+
+  @Test
+  void permanentUpdateOfAFastClientEndsNoState() {
+    var change =
+        bob.decide(Identities.at(time(7_200)).repeated(), 2, VersionVector.EMPTY, adding("b", 0));
+    ann.at(1, adding("a", 1_800)).receive(((Change.Store) change).record().siblings());
+
+    assertThat(ann.at(3, adding("c", 1_800)).readAt(3)).containsExactly("a", "b", "c");
+  }
+
+  @Test
+  void writesNoTimesBeforeFormat6() {
+    ann.writeFormat6(false);
+    VersionVector read = ann.at(1, adding("a", 9)).siblings().context();
+    ann.at(2, adding("b", 9)).at(3, read, update(new Operation.Delete(), 0));
+
+    assertThat(ann.siblings().versions()).hasSize(2).noneMatch(Version::needsFormat6);
   }
 
   @ParameterizedTest
@@ -93,7 +140,7 @@ class ExpiringStateTest {
     ann.deleteAt(2).replaceAt(3, "b", 2).at(4, adding("b", 2)).at(9, adding("c", 9));
 
     assertThat(cat.receive(ann.siblings()).readAt(9)).containsExactly("c");
-    assertThat(ann.deleteAt(10).siblings().size()).isOne();
+    assertThat(ann.scanAt(10).deleteAt(10).siblings().size()).isOne();
   }
 
   @Test
@@ -107,10 +154,12 @@ class ExpiringStateTest {
   @Test
   void recordStaysSmallWhenAKeyExpiresAgainAndAgain() {
     for (int second = 2; second < 200; second += 2) ann.at(second, adding("a", 1));
-    assertThat(ann.siblings().seen().withoutRequests().size()).isOne();
+    assertThat(ann.siblings().size()).as("a state and 8 that have expired").isEqualTo(9);
+    assertThat(ann.siblings().seen().withoutRequests().size()).isEqualTo(9);
     for (int second = 200; second < 400; second += 4)
       ann.at(second, adding("a", 2)).deleteAt(second + 1).at(second + 2, adding("b", 1));
 
+    ann.scanAt(400).at(400, adding("c", 1));
     assertThat(ann.siblings().size()).as("a delete and a state").isEqualTo(2);
   }
 

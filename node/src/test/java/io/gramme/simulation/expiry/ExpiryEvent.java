@@ -7,6 +7,8 @@ public enum ExpiryEvent {
   UPDATES_AFTER_EXPIRY,
   /** Checks in which a field had outlived its own update. */
   PROLONGED_FIELDS,
+  /** Checks in which only the lifetimes of other updates required an update to stay. */
+  UPDATES_KEPT_BY_OTHERS,
   /**
    * Changes after which a replica has a tombstone or an emptied state beside a state that lives.
    */

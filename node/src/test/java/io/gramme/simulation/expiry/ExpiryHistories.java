@@ -1,5 +1,6 @@
 package io.gramme.simulation.expiry;
 
+import io.gramme.replica.vnode.RecordRules;
 import io.gramme.simulation.Fault;
 import io.gramme.simulation.Histories;
 import io.gramme.simulation.PlantedFault;
@@ -21,6 +22,8 @@ public final class ExpiryHistories implements Histories {
               "an expiring map loses .*, which the unexpired .* held",
               PlantedFault.SERVE_WITH_DISPUTED_TIME,
               "an expiring map loses .*, which the unexpired .* held",
+              PlantedFault.TIME_OF_UPDATE_ENDS_STATES,
+              "an expiring map (loses|shows) .*, which the unexpired .*",
               PlantedFault.UPDATE_REVIVES_EXPIRED_STATE,
               "an expiring map shows .* after a moment that no lifetime covers",
               PlantedFault.EXPIRY_DROPS_A_DELETE,
@@ -32,8 +35,19 @@ public final class ExpiryHistories implements Histories {
     scenario.partitions = scenario.random.any(List.of(1, 2, 4));
     scenario.nodes(scenario.random.between(3, 5));
     scenario.faults.addAll(List.of(Fault.SPLIT, Fault.ISOLATE));
+    if (fault == PlantedFault.TIME_OF_UPDATE_ENDS_STATES)
+      scenario.rules = beforeFormat6(scenario.rules);
     World world = World.of(scenario);
     return world.add(new ExpiringMaps(world));
+  }
+
+  private static RecordRules beforeFormat6(RecordRules rules) {
+    return new RecordRules(
+        rules.vectorLimit(),
+        rules.siblingLimit(),
+        rules.objectBytesLimit(),
+        rules.states(),
+        () -> false);
   }
 
   @Override

@@ -25,7 +25,9 @@ class ExpirySimulationTest {
           PlantedFault.SERVE_WITH_DISPUTED_TIME,
           85,
           PlantedFault.EXPIRED_STATE_BECOMES_TOMBSTONE,
-          47);
+          84,
+          PlantedFault.TIME_OF_UPDATE_ENDS_STATES,
+          105);
 
   @Test
   void mapsKeepWhatLivesAndNothingElseUnderFaults() {

@@ -53,10 +53,7 @@ record FaultyExpiry(World world, Set<Key> keys) implements Observer {
 
   private void change(NodeProcess at, Command command, Function<DataTypeState, Payload> fault) {
     UnaryOperator<Version> changed =
-        it ->
-            it.payload() instanceof DataTypeState state
-                ? new Version(it.dot(), it.time(), it.past(), fault.apply(state))
-                : it;
+        it -> it.payload() instanceof DataTypeState state ? it.with(fault.apply(state)) : it;
     replace(at, command, stored -> stored.versions().stream().map(changed).toList());
   }
 

@@ -44,8 +44,9 @@ final class MapHistory {
    * One copy of a delete that a replica has applied.
    *
    * @param read the context of its request
+   * @param ended the updates whose lifetimes it can have ended
    */
-  private record Delete(Dot dot, VersionVector read) {}
+  private record Delete(Dot dot, VersionVector read, VersionVector ended) {}
 
   private final World world;
   private final Key key;
@@ -60,6 +61,9 @@ final class MapHistory {
   /** The latest time of any version, and of any clock that has judged the key. */
   private long horizonMillis;
 
+  /** The latest end of an update whose content some replica has given up. */
+  private long emptiedMillis;
+
   MapHistory(World world, Key key) {
     this.world = world;
     this.key = key;
@@ -72,6 +76,14 @@ final class MapHistory {
   void judgedAt(long millis) {
     boolean isWrong = millis > world.trueMillis() + MAX_LEAD_MILLIS;
     horizonMillis = Math.max(horizonMillis, isWrong ? world.trueMillis() : millis);
+  }
+
+  /** A replica has given up the content of versions, at a time by its clock. */
+  void emptied(Siblings versions, long millis) {
+    VersionVector seen = versions.seen();
+    for (Update update : updates)
+      if (seen.covers(update.dot()) && update.endMillis() <= millis)
+        emptiedMillis = Math.max(emptiedMillis, update.endMillis());
   }
 
   /**
@@ -106,21 +118,29 @@ final class MapHistory {
             .filter(it -> it.time().equals(version.time()))
             .findAny()
             .orElse(version);
-    if (version.isDelete() || !seen.isEmpty()) deletes.add(new Delete(lasting.dot(), seen));
+    if (version.isDelete() || !seen.isEmpty())
+      deletes.add(new Delete(lasting.dot(), seen, seen.join(Siblings.of(lasting).seen())));
     for (Update update : updates)
       if (seen.covers(update.dot())) removed.add(update.request().added());
   }
 
   /**
    * Checks that siblings show what each unexpired update held, and nothing that it or a delete has
-   * removed.
+   * removed. An update is unexpired while known lifetimes follow its own without a gap, unless a
+   * replica that lacked them has emptied it.
    *
    * @param known the versions that the siblings must reflect
    */
   void checkKept(Siblings siblings, VersionVector known) {
     Set<Field> shown = fieldsOf(siblings);
+    List<Update> prolonging = prolonging(known);
     for (Update update : updates) {
-      if (update.endMillis() <= horizonMillis || !known.covers(update.dot())) continue;
+      if (!known.covers(update.dot())) continue;
+      if (update.endMillis() <= horizonMillis) {
+        if (!prolonging.contains(update) || coveredUntil(update, prolonging) <= horizonMillis)
+          continue;
+        world.count(ExpiryEvent.UPDATES_KEPT_BY_OTHERS, 1);
+      }
       for (Field field : update.held())
         if (!shown.contains(field) && !removed.contains(field))
           throw violation("loses %s, which the unexpired %s held", field, update.dot());
@@ -131,6 +151,20 @@ final class MapHistory {
     }
     for (Delete delete : deletes)
       if (known.covers(delete.dot())) checkDeleted(delete, shown, siblings.seen());
+  }
+
+  /** The known updates that no replica has emptied and no delete has ended, by their times. */
+  private List<Update> prolonging(VersionVector known) {
+    VersionVector ended =
+        deletes.stream()
+            .filter(it -> known.covers(it.dot()))
+            .map(Delete::ended)
+            .reduce(VersionVector.EMPTY, VersionVector::join);
+    return updates.stream()
+        .filter(it -> known.covers(it.dot()) && !ended.covers(it.dot()))
+        .filter(it -> it.endMillis() > emptiedMillis)
+        .sorted(Comparator.comparingLong(Update::millis))
+        .toList();
   }
 
   /** A field needs a copy of its update that the client of the delete had not read. */

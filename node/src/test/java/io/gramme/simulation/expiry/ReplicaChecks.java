@@ -26,6 +26,9 @@ import java.util.function.Supplier;
 /** Compares what a replica or a hint stores of an expiring map before and after each command. */
 record ReplicaChecks(World world, Map<Key, MapHistory> maps) implements Observer {
 
+  /** The most expired states that an update leaves in a record. */
+  private static final int MAX_EXPIRED_STATES = 8;
+
   @Override
   public void serve(NodeProcess at, Command command, Consumer<Command> vnode) {
     Machine machine = at.machine;
@@ -72,6 +75,8 @@ record ReplicaChecks(World world, Map<Key, MapHistory> maps) implements Observer
     Dot dot = new Dot(after.dots().writerId(), after.dots().counter());
     for (Version version : after.siblings().versions()) {
       if (!version.dot().equals(dot)) continue;
+      if (before.siblings().values().count() > MAX_EXPIRED_STATES)
+        maps.get(key).emptied(before.siblings(), version.time().millis());
       maps.get(key).created(version, (DataTypeUpdate) payload, seen, after.siblings());
       if (!version
           .past()
@@ -114,12 +119,20 @@ record ReplicaChecks(World world, Map<Key, MapHistory> maps) implements Observer
           Siblings after = at.record(key).siblings();
           if (after.equals(before)) return;
           maps.get(key).judgedAt(at.wallMillis());
-          if (at.isDamaged()) return;
-          if (!after.isEmpty()) check(at, key, after, before.seen());
-          else maps.get(key).checkKept(after, before.seen());
-          if (after.isEmpty() && before.hasExpiringState())
-            world.count(ExpiryEvent.REAPED_EXPIRED_MAPS, 1);
+          if (!at.isDamaged()) checkMaintained(at, key, before, after);
+          maps.get(key).emptied(emptied(before, after), at.wallMillis());
         });
+  }
+
+  private void checkMaintained(Machine at, Key key, Siblings before, Siblings after) {
+    if (!after.isEmpty()) check(at, key, after, before.seen());
+    else maps.get(key).checkKept(after, before.seen());
+    if (after.isEmpty() && before.hasExpiringState())
+      world.count(ExpiryEvent.REAPED_EXPIRED_MAPS, 1);
+  }
+
+  private static Siblings emptied(Siblings before, Siblings after) {
+    return new Siblings(before.values().filter(it -> !after.versions().contains(it)).toList());
   }
 
   private void check(Machine at, Key key, Siblings after, VersionVector known) {
