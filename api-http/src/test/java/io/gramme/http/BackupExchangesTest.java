@@ -49,10 +49,10 @@ class BackupExchangesTest {
   }
 
   @Test
-  void ignoresDirectoryInBackupRequest() {
+  void refusesDirectoryInBackupRequest() {
     RawResponse response =
         post("/admin/backups", "application/json", "{\"dir\":\"/etc\",\"keep\":2}");
-    assertThat(response.body()).isEqualTo("{\"request\":\"keep 2\"}");
+    assertThat(response.body()).startsWith("the field dir has no effect");
   }
 
   @Test

@@ -82,14 +82,14 @@ class ConsistentPropertiesTest {
     assertThat(send("PUT /types/names/props", "'gramme_consistent':false").status()).isEqualTo(400);
     for (String path : List.of("/types/siblings/props", "/buckets/b/props")) {
       assertThat(send("PUT " + path, "'gramme_consistent':true").status()).isEqualTo(400);
-      assertThat(send("PUT " + path, "'consistent':true").header(WARNING))
-          .startsWith("consistent has no effect");
+      assertThat(send("PUT " + path, "'consistent':true").body())
+          .contains("consistent has no effect");
     }
     assertThat(type("siblings").isConsistent()).isFalse();
   }
 
   @Test
-  void acceptsItsOwnDocumentAndNamesQuorumsAsIneffective() {
+  void acceptsItsOwnDocumentAndRefusesQuorums() {
     String document = server.send("GET /types/names/props HTTP/1.1").body();
     String properties = document.substring("{'props':{".length(), document.length() - 2);
 
@@ -98,8 +98,8 @@ class ConsistentPropertiesTest {
 
     assertThat(same.status()).isEqualTo(204);
     assertThat(same.find(WARNING)).isEmpty();
-    assertThat(quorum.status()).isEqualTo(204);
-    assertThat(quorum.header(WARNING))
+    assertThat(quorum.status()).isEqualTo(400);
+    assertThat(quorum.body())
         .contains("w has no effect: a consistent type", "gramme_durability has no effect");
   }
 
@@ -126,10 +126,10 @@ class ConsistentPropertiesTest {
   void acceptsRiaksOtherFormsOfBooleans() {
     send(
         "POST /types/quoted",
-        "'consistent':'True','allow_mult':'false','basic_quorum':1,'notfound_ok':0,'x':'true'");
+        "'consistent':'True','allow_mult':'false','basic_quorum':0,'notfound_ok':1");
 
     assertThat(type("quoted").putsOnce()).isTrue();
     assertThat(type("quoted").asMap())
-        .containsAllEntriesOf(Map.of("basic_quorum", true, "notfound_ok", false, "x", "true"));
+        .containsAllEntriesOf(Map.of("basic_quorum", false, "notfound_ok", true));
   }
 }

@@ -171,9 +171,9 @@ class DataTypeContractTest {
           """)
   void rejectsRequest(String method, String path, int status, String header) {
     String lines = header == null ? JSON : JSON + header + "\n";
+    String body = method.equals("DELETE") ? "" : "{\"add\":\"a\"}";
     RawResponse response =
-        server.send(
-            method + " /types/sets/buckets/b" + path + " HTTP/1.1\n" + lines + "\n{\"add\":\"a\"}");
+        server.send(method + " /types/sets/buckets/b" + path + " HTTP/1.1\n" + lines + "\n" + body);
     assertThat(response.status()).as(response.toString()).isEqualTo(status);
     if (status == 405) assertThat(response.header("Allow")).isEqualTo("HEAD, GET, POST");
   }

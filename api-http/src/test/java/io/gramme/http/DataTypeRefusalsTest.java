@@ -79,7 +79,7 @@ class DataTypeRefusalsTest {
     String properties = "{'props':{'gramme_expires_in':60,'allow_mult':false}}";
     assertThat(send("PUT /types/maps/props", properties).status()).isEqualTo(400);
     assertThat(send("POST /buckets/old/counters/k", "1", LIFETIME).body())
-        .contains("datatype counter");
+        .contains("X-Gramme-Expires-In has no effect");
     assertNothingChanged();
   }
 

@@ -143,20 +143,22 @@ class OpenApiOfDataTest {
         described.add(parameter.path("name").asText());
     assertThat(described).containsAll(ofManual).hasSizeGreaterThan(ofManual.size());
     for (String path : paths())
-      for (JsonNode used : document.path("paths").path(path).findValues("$ref")) {
-        JsonNode parameter = document.at(used.asText().substring(1));
-        if (parameter.path("in").asText().equals("query"))
-          assertThat(warningFor(path, parameter.path("name").asText()))
-              .as(path)
+      for (var method : document.path("paths").path(path).properties())
+        for (JsonNode used : method.getValue().path("parameters").findValues("$ref"))
+          assertThat(bodyOf(method.getKey(), path, document.at(used.asText().substring(1))))
+              .as("%s %s", method.getKey(), path)
               .doesNotContain("has no effect");
-      }
-    assertThat(warningFor(PLAIN + "/keys", "colour")).contains("has no effect");
+    JsonNode unknown = new ObjectMapper().readTree("{\"in\":\"query\",\"name\":\"colour\"}");
+    assertThat(bodyOf("get", PLAIN + "/keys", unknown)).contains("has no effect");
   }
 
-  private static String warningFor(String path, String parameter) {
-    RawResponse response =
-        server.send("OPTIONS " + example(path) + "?" + parameter + "=1 HTTP/1.1");
-    return response.toString();
+  private static String bodyOf(String method, String path, JsonNode parameter) {
+    String name = parameter.path("name").asText();
+    String query = parameter.path("in").asText().equals("query") ? "?" + name + "=1" : "";
+    String header = parameter.path("in").asText().equals("header") ? "\n" + name + ": 1" : "";
+    return server
+        .send(method.toUpperCase(Locale.ROOT) + " " + example(path) + query + " HTTP/1.1" + header)
+        .body();
   }
 
   @Test

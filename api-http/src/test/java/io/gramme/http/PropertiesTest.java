@@ -2,18 +2,15 @@ package io.gramme.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
+import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 class PropertiesTest {
 
@@ -107,19 +104,19 @@ class PropertiesTest {
     RawResponse changed =
         change(
             "/buckets/c/props",
-            "{\"props\":{\"r\":1,\"w\":\"all\",\"mine\":{\"a\":[1,2.5,\"x\"]},"
+            "{\"props\":{\"r\":1,\"w\":\"all\",\"big_vclock\":{\"a\":[1,2.5,\"x\"]},"
                 + "\"name\":\"other\"}}");
     assertThat(changed.status()).isEqualTo(204);
     assertThat(changed.header("Content-Type")).isEqualTo("application/json");
     assertThat(props("/buckets/c/props"))
         .startsWith("{\"props\":{\"name\":\"c\",")
-        .contains("\"r\":1,", "\"w\":\"all\"", "\"mine\":{\"a\":[1,2.5,\"x\"]}")
+        .contains("\"r\":1,", "\"w\":\"all\"", "\"big_vclock\":{\"a\":[1,2.5,\"x\"]}")
         .doesNotContain("other");
     assertThat(server.buckets.of(Bucket.of("c")).orElseThrow().asMap()).doesNotContainKey("name");
     change("/riak/c", "{\"props\":{\"r\":2}}");
     assertThat(props("/buckets/c/props")).contains("\"r\":2,", "\"w\":\"all\"");
     assertThat(server.send("DELETE /buckets/c/props HTTP/1.1").status()).isEqualTo(204);
-    assertThat(props("/buckets/c/props")).contains("\"r\":\"quorum\"").doesNotContain("mine");
+    assertThat(props("/buckets/c/props")).contains("\"r\":\"quorum\"").doesNotContain("2.5");
   }
 
   @Test
@@ -137,7 +134,7 @@ class PropertiesTest {
         IntStream.range(0, 200)
             .mapToObj(i -> "\"p" + i + "\":1")
             .collect(Collectors.joining(",", "{\"props\":{", "}}"));
-    RawResponse response = change("/buckets/many/props", many);
+    RawResponse response = copy("many", many);
     assertThat(response.status()).isEqualTo(413);
     assertThat(response.body()).isEqualTo("a bucket has at most 128 properties\n");
   }
@@ -146,54 +143,62 @@ class PropertiesTest {
   @Test
   void returns413WhenAllPropertiesTogetherAreTooLarge() {
     String half = "x".repeat(40_000);
-    assertThat(change("/buckets/large/props", "{\"props\":{\"a\":\"" + half + "\"}}").status())
-        .isEqualTo(204);
-    assertThat(change("/buckets/large/props", "{\"props\":{\"b\":\"" + half + "\"}}").status())
-        .isEqualTo(413);
+    assertThat(copy("large", "{\"props\":{\"a\":\"" + half + "\"}}").status()).isEqualTo(204);
+    assertThat(copy("large", "{\"props\":{\"b\":\"" + half + "\"}}").status()).isEqualTo(413);
     assertThat(change("/buckets/large/props", "{\"props\":{\"a\":\"\"}}").status()).isEqualTo(204);
   }
 
   @Test
   void acceptsPropertiesOfAnotherBucket() {
-    change(
-        "/buckets/whole/props",
-        "{\"props\":{\"n_val\":5,\"r\":4,\"old\":{\"a\":[1.5,\"\\u0000\"]}}}");
+    change("/buckets/whole/props", "{\"props\":{\"n_val\":5,\"r\":4}}");
     String read = props("/buckets/whole/props");
     assertThat(change("/buckets/other/props", read).status()).isEqualTo(204);
     assertThat(props("/buckets/other/props")).isEqualTo(read.replace("whole", "other"));
   }
 
   @Test
-  void storesPropertiesWithoutEffectAndNamesThemInResponseAndLog() {
-    ListAppender<ILoggingEvent> log = new ListAppender<>();
-    log.list = new CopyOnWriteArrayList<>();
-    log.start();
-    Logger logger = (Logger) LoggerFactory.getLogger("io.gramme.api.buckets");
-    logger.addAppender(log);
-    RawResponse response =
-        change(
-            "/buckets/typo/props", "{\"props\":{\"nval\":5,\"w\":1,\"write_once\":true},\"r\":1}");
-    logger.detachAppender(log);
-    String warnings =
-        "nval has no effect; the nearest property is n_val"
-            + " | write_once has no effect: clients can overwrite and delete the keys"
-            + " | r has no effect: it stands outside of props";
-    assertThat(response.status()).isEqualTo(204);
-    assertThat(response.header(WARNING)).isEqualTo(warnings);
-    assertThat(log.list)
-        .extracting(ILoggingEvent::getFormattedMessage)
-        .containsExactly("Properties of the bucket default/typo stored: " + warnings);
-    assertThat(props("/buckets/typo/props")).contains("\"n_val\":3", "\"nval\":5");
+  void refusesPropertiesWithoutEffectAndStoresNothing() {
+    String path = "/buckets/typo/props";
+    String before = props(path);
+    RawResponse response = change(path, "{\"props\":{\"nval\":5,\"w\":1,\"write_once\":true}}");
+    assertThat(response.status()).isEqualTo(400);
+    assertThat(response.body())
+        .isEqualTo(
+            "nothing was changed, because nval has no effect; the nearest property is n_val"
+                + " | write_once has no effect: clients can overwrite and delete the keys\n");
+    assertThat(change(path, "{\"props\":{\"w\":1},\"r\":1}").body())
+        .isEqualTo("r has no effect: it stands outside of props\n");
+    assertThat(props(path)).isEqualTo(before);
   }
 
   @Test
-  void warnsWhenATypeIsCreatedOrChanged() {
+  void acceptsAStoredPropertyWithoutEffectOnlyUnchangedOrEmpty() {
+    String path = "/buckets/stored/props";
+    assertThat(copy("stored", "{\"props\":{\"ttl\":60}}").status()).isEqualTo(204);
+    assertThat(props(path)).contains("\"ttl\":60");
+    assertThat(change(path, props(path)).status()).isEqualTo(204);
+    assertThat(change(path, "{\"props\":{\"ttl\":61}}").status()).isEqualTo(400);
+    assertThat(change(path, "{\"props\":{\"ttl\":\"\"}}").status()).isEqualTo(204);
+    assertThat(props(path)).doesNotContain("ttl");
+  }
+
+  @Test
+  void createsNoTypeWithAPropertyWithoutEffect() {
     String create = "POST /types/typo HTTP/1.1\nContent-Type: application/json\n\n";
-    RawResponse created = server.send(create + "{\"props\":{\"data_type\":\"set\"}}");
-    assertThat(created.status()).isEqualTo(204);
-    assertThat(created.header(WARNING)).endsWith("the nearest property is datatype");
-    assertThat(change("/types/typo/props", "{\"props\":{\"consistent\":true}}").header(WARNING))
-        .startsWith("consistent has no effect");
+    assertThat(server.send(create + "{\"props\":{\"data_type\":\"set\"}}").body())
+        .endsWith("the nearest property is datatype\n");
+    assertThat(
+            server
+                .send(create + "{\"props\":{\"allow_mult\":true,\"last_write_wins\":true}}")
+                .body())
+        .contains("allow_mult has no effect");
+    assertThat(server.buckets.ofType("typo")).isEmpty();
+  }
+
+  /** Changes a bucket as an import does, which also carries properties without effect. */
+  private RawResponse copy(String bucket, String document) {
+    String name = Base64.getUrlEncoder().withoutPadding().encodeToString(Blob.utf8(bucket).bytes());
+    return change("/admin/restore/properties?type=default&bucket=" + name, document);
   }
 
   @Test
@@ -222,15 +227,15 @@ class PropertiesTest {
   }
 
   @Test
-  void limitsTheWarningAndWritesItInAscii() {
+  void limitsTheRefusalOfManyProperties() {
     String many =
         IntStream.range(0, 90)
             .mapToObj(i -> "\"\\u00e4|\\r\\n" + i + "\":1")
             .collect(Collectors.joining(",", "{\"props\":{", "}}"));
-    assertThat(change("/buckets/own/props", many).header(WARNING))
-        .startsWith("\\u00e4\\u007c\\r\\n0 has no effect")
-        .endsWith(" more have no effect")
-        .hasSizeLessThan(3_100);
+    assertThat(change("/buckets/own/props", many).body())
+        .contains("\\r\\n0 has no effect")
+        .endsWith(" more\n")
+        .hasSizeLessThan(2_200);
   }
 
   @Test

@@ -43,7 +43,7 @@ final class QuorumExchanges {
                 "w=0",
                 "dw=0",
                 "pw=3",
-                "asis=true",
+                "asis=false",
                 "node_confirms=3",
                 "sync_on_write=all")
             .map(query -> with("PUT /buckets/q/keys/k?" + query + PUT_TEXT, 204, ""));

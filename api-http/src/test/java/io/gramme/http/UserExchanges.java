@@ -42,10 +42,8 @@ final class UserExchanges {
             "add, shop, [10.1.0.0/16], false, true"),
         with(
             "POST /admin/users HTTP/1.1\n" + JSON + "\n\n{\"name\":\"shop\",\"form\":[\"::1\"]}",
-            200,
-            PART + "add, shop, []",
-            "X-Gramme-Warning: form has no effect; this request has the fields change_id, from,"
-                + " name, password, secret"),
+            400,
+            "the field form has no effect here; the nearest field is from\n"),
         echo("/admin/users/remove", "{\"name\":\"shop\"}", "remove, shop"),
         echo(
             "/admin/users",

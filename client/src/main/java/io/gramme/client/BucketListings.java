@@ -72,7 +72,7 @@ record BucketListings(RequestExecutor requests, Limits limits, BucketName name, 
   private byte[] results(Query query, String form, int max, String continuation) {
     StringBuilder target =
         new StringBuilder(query.target() + form).append("&max_results=").append(max);
-    Map<String, String> reading = options.readingAtLeastQuorum().reading();
+    Map<String, String> reading = options.ofQuery();
     for (String option : QUERY_OPTIONS)
       if (reading.containsKey(option))
         target.append('&').append(option).append('=').append(reading.get(option));

@@ -145,6 +145,16 @@ public record Options(
     return new Options(queries, plus(writing, "r", queries.get("r")), saying, repeatsBlindWrites);
   }
 
+  /** The parameters of a query. It counts only primaries, so a PR raises its R. */
+  SortedMap<String, String> ofQuery() {
+    SortedMap<String, String> query = readingAtLeastQuorum().reading;
+    String primaries = reading.getOrDefault("pr", "0");
+    String own = reading.getOrDefault("r", "0");
+    boolean isHigher =
+        (primaries + own).matches("[0-9]+") && Integer.parseInt(primaries) > Integer.parseInt(own);
+    return isHigher ? plus(query, "r", primaries) : query;
+  }
+
   /**
    * Like {@link #readingAtLeastQuorum}, but a condition counts only primaries unless these options
    * have a PR: a fallback can have an old version that satisfies it. By default it also keeps a

@@ -37,6 +37,13 @@ class QueryTest {
   }
 
   @Test
+  void raisesItsRToThePrOfTheOptions() {
+    assertThat(Options.DEFAULTS.pr(3).ofQuery()).containsEntry("r", "3").containsKey("quorum");
+    assertThat(Options.DEFAULTS.r(2).pr(1).ofQuery()).containsEntry("r", "2");
+    assertThat(Options.DEFAULTS.pr(0).ofQuery()).containsEntry("r", "quorum");
+  }
+
+  @Test
   void sendsTermsExpressionAndOptions() {
     ann.answering(LAST);
     notes

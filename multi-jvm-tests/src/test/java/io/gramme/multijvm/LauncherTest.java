@@ -64,9 +64,8 @@ final class LauncherTest {
     assertThat(type("../current/scripts/gramme status").text()).contains("id       ann");
     assertThat(type("CDPATH=/:/tmp; export CDPATH; scripts/gramme status"))
         .matches(LauncherTest::isDone);
-    type("scripts/gramme props carts nval=2");
-    Waiting.that("status names the property")
-        .until(() -> type("scripts/gramme status").text().contains("nval has no effect"));
+    assertThat(type("scripts/gramme props carts nval=2 2>&1").text())
+        .contains("nval has no effect");
     type("scripts/gramme props orders w=3");
     Waiting.that("status names the bucket whose writes fail")
         .until(() -> type("scripts/gramme status").text().contains("bucket orders (w 3)"));

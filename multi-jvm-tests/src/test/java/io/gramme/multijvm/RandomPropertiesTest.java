@@ -1,5 +1,6 @@
 package io.gramme.multijvm;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Random;
@@ -53,13 +55,15 @@ class RandomPropertiesTest {
     checkEverywhere();
   }
 
+  /** Only the route of imports stores unknown properties. */
   private static NodeResponse send(NodeProcess node, String bucket, String document) {
+    String name = Base64.getUrlEncoder().withoutPadding().encodeToString(bucket.getBytes(UTF_8));
     return StoreClient.retrying(
         () ->
             node.client()
                 .send(
                     node.client()
-                        .request("/buckets/" + bucket + "/props")
+                        .request("/admin/restore/properties?type=default&bucket=" + name)
                         .header("Content-Type", "application/json")
                         .PUT(BodyPublishers.ofString(document))));
   }

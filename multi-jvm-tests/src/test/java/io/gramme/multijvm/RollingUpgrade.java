@@ -63,7 +63,7 @@ final class RollingUpgrade {
   void fillJournals() {
     StoreClient client = jvms.node(1).client();
     for (int i = 0; i < PROPERTY_CHANGES; i++) {
-      NodeResponse changed = client.putProperties("changed", "{\"color\":\"" + i + "\"}");
+      NodeResponse changed = client.putProperties("changed", "{\"gramme_expires_in\":" + i + "}");
       assertThat(changed.isAcknowledged()).as("%s", changed).isTrue();
     }
     String change = "{\"change\":\"capacity\",\"node\":\"n2\",\"capacity\":200}";

@@ -29,7 +29,7 @@ final class SampleData {
   private static final int NOT_FOUND = 404;
 
   private static final Map<String, Object> OF_TYPE =
-      Map.of("allow_mult", true, "gramme_durability", "sync", "color", "red");
+      Map.of("allow_mult", true, "gramme_durability", "sync");
   private static final Map<String, Object> OF_BUCKET =
       Map.of("r", 2, "w", "all", "gramme_expires_in", 86_400);
 

@@ -1,5 +1,6 @@
 package io.gramme.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -299,6 +301,12 @@ class ApplyTest {
   void removesEmptyPropertyWithoutEffect() throws Exception {
     String props = "/buckets/" + name + "/props";
     assertThat(run("props", name, "ttl=1800", "rw=1", "backend=x").err()).contains("no effect");
+    String encoded = Base64.getUrlEncoder().withoutPadding().encodeToString(name.getBytes(UTF_8));
+    ring.change(
+        LocalRing.json(
+            "PUT",
+            "/admin/restore/properties?type=default&bucket=" + encoded,
+            "{'props':{'ttl':1800,'rw':1,'backend':'x'}}"));
     assertThat(changes(run("apply", "--print").out())).isEmpty();
     assertThat(run("props", name, "ttl=", "rw=", "other="))
         .isEqualTo(new CommandRun(0, "Changed.\n", ""));

@@ -109,10 +109,7 @@ class FieldQueriesTest {
   @CsvSource({
     "index/typo_bin/x, no index typo_bin",
     "index/typo_bin/x?stream=true, no index typo_bin",
-    "index/heat_num/30/5, range is empty",
-    "index/mail_text/a+b@x.org, %2B",
-    "keys/1?expires_in=5, X-Gramme-Expires-In",
-    "index/heat_num/3?limit=1, parameter limit"
+    "index/mail_text/a+b@x.org, %2B"
   })
   void warnsOfProbableMistake(String path, String warning) throws Exception {
     assertThat(ring.get("/buckets/days/" + path).warnings())

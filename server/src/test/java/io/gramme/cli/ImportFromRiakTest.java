@@ -66,7 +66,11 @@ class ImportFromRiakTest {
 
   @Test
   void copiesEveryByteOfSiblingsWithTheirTimes() throws Exception {
-    riak.createType("carts", "'n_val':1,'precommit':[{'mod':'m','fun':'f'}]");
+    riak.change(
+        LocalRing.json(
+            "POST",
+            "/admin/restore/properties?type=carts",
+            "{'props':{'n_val':1,'precommit':[{'mod':'m','fun':'f'}]}}"));
     riak.configure("/types/carts/buckets/odd", "'notfound_ok':false");
     Content.Builder content =
         text("a")

@@ -38,6 +38,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
@@ -177,26 +178,23 @@ class PbBucketsTest {
             .setPw(1)
             .setNotfoundOk(false)
             .setOldVclock(-1)
-            .setBackend(bytes("mémoire"))
-            .setRepl(Props.Repl.FULLSYNC)
-            .setWriteOnce(true)
-            .addPrecommit(Hook.newBuilder().setFun(function("m", "f")))
-            .addPrecommit(Hook.newBuilder().setName(bytes("check")))
             .build();
     set("changes", "b", change);
     assertThat(props("changes", "b")).isEqualTo(before.toBuilder().mergeFrom(change).build());
     assertThat(node.get("/types/changes/buckets/b/props").body())
-        .contains(
-            "\"r\":\"one\"",
-            "\"w\":\"all\"",
-            "\"pw\":1",
-            "\"old_vclock\":4294967295",
-            "\"repl\":\"fullsync\"",
-            "\"precommit\":[{\"mod\":\"m\",\"fun\":\"f\"},{\"name\":\"check\"}]");
+        .contains("\"r\":\"one\"", "\"w\":\"all\"", "\"pw\":1", "\"old_vclock\":4294967295");
 
     set("changes", "b", Props.newBuilder().setR(DEFAULT).build());
     assertThat(props("changes", "b").getR()).isEqualTo(QUORUM);
-    assertThat(props("changes", "b").getPrecommitCount()).isEqualTo(2);
+    copy(
+        "changes",
+        "b",
+        "{\"repl\":\"fullsync\",\"precommit\":[{\"mod\":\"m\",\"fun\":\"f\"},{\"name\":\"check\"}]}");
+    assertThat(props("changes", "b").getRepl()).isEqualTo(Props.Repl.FULLSYNC);
+    assertThat(props("changes", "b").getPrecommitList())
+        .containsExactly(
+            Hook.newBuilder().setFun(function("m", "f")).build(),
+            Hook.newBuilder().setName(bytes("check")).build());
     set("changes", "b", Props.newBuilder().setHasPrecommit(true).build());
     assertThat(props("changes", "b").getPrecommitList()).isEmpty();
 
@@ -221,7 +219,7 @@ class PbBucketsTest {
 
   @Test
   @Tag("long")
-  void logsAndAuditsChangeAndWarnsOnlyOfFieldsThatAskForEffect() throws Exception {
+  void logsAndAuditsChange() throws Exception {
     ListAppender<ILoggingEvent> log = new ListAppender<>();
     log.list = new CopyOnWriteArrayList<>();
     log.start();
@@ -232,7 +230,7 @@ class PbBucketsTest {
     Level before = auditLog.getLevel();
     auditLog.setLevel(Level.INFO);
     try {
-      set("default", "logged", props("default", "logged").toBuilder().setSearch(true).build());
+      set("default", "logged", props("default", "logged").toBuilder().setNVal(4).build());
       await()
           .atMost(Duration.ofMinutes(1))
           .untilAsserted(
@@ -243,9 +241,8 @@ class PbBucketsTest {
                       .satisfiesExactlyInAnyOrder(
                           warning ->
                               assertThat(warning)
-                                  .isEqualTo(
-                                      "Properties of the bucket default/logged stored: search has"
-                                          + " no effect: Gramme has no search"),
+                                  .startsWith(
+                                      "Properties of the bucket default/logged stored: n_val 4 is above"),
                           audit ->
                               assertThat(audit)
                                   .contains("\"pb set bucket\"", "\"outcome\":\"allowed\"")));
@@ -277,7 +274,7 @@ class PbBucketsTest {
             .map(name -> "\"" + name + "\":" + json)
             .collect(Collectors.joining(","));
     String path = "/buckets/" + bucket + "/props";
-    putJson(path, "{\"props\":{" + fields + "}}");
+    copy("default", bucket, "{" + fields + "}");
     String stored = node.get(path).body();
 
     Props read = props("default", bucket);
@@ -303,8 +300,11 @@ class PbBucketsTest {
         .contains("postcommit accepts");
     assertThat(refusal(Props.newBuilder().setLinkfun(Fun.newBuilder().setModule(bytes("m")))))
         .contains("linkfun accepts");
-    assertThat(refusal(Props.newBuilder().setBackend(bytes("b".repeat(100_000)))))
-        .startsWith("all properties of a bucket have at most");
+    assertThat(refusal(Props.newBuilder().setNVal(2).setWriteOnce(true)))
+        .startsWith("nothing was changed, because write_once has no effect");
+    assertThat(
+            refusal(Props.newBuilder().addPrecommit(Hook.newBuilder().setFun(function("m", "f")))))
+        .contains("precommit has no effect");
     assertThat(props("default", "invalid")).isEqualTo(before);
   }
 
@@ -394,6 +394,14 @@ class PbBucketsTest {
   private static void createType(String type, String props) throws Exception {
     assertThat(node.post("/types/" + type, "{\"props\":" + props + "}").statusCode())
         .isEqualTo(204);
+  }
+
+  /** Changes a bucket as an import does, which also carries properties without effect. */
+  private static void copy(String type, String bucket, String props) throws Exception {
+    String name =
+        Base64.getUrlEncoder().withoutPadding().encodeToString(bytes(bucket).toByteArray());
+    putJson(
+        "/admin/restore/properties?type=" + type + "&bucket=" + name, "{\"props\":" + props + "}");
   }
 
   private static void putJson(String path, String json) throws Exception {

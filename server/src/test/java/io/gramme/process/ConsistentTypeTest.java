@@ -172,7 +172,9 @@ class ConsistentTypeTest {
 
   @Test
   void ignoresQuorums() throws Exception {
-    assertThat(put("quorums?w=9&pw=9&dw=9&sync_on_write=all", "a").statusCode()).isEqualTo(204);
+    assertThat(put("quorums?w=9", "a").statusCode()).isEqualTo(400);
+    assertThat(put("quorums?w=1&pw=quorum&dw=0&sync_on_write=all", "a").statusCode())
+        .isEqualTo(204);
     assertThat(get("quorums?r=9&pr=9").body()).isEqualTo("a");
     assertThat(keys.send(keys.toGet("quorums").setR(9)).getContentCount()).isOne();
   }

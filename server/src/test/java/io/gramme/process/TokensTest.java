@@ -41,10 +41,10 @@ class TokensTest {
 
   @Test
   void returnsTokenOnlyOnRequest() throws Exception {
-    for (String query : List.of("", "?token=false", "?token=secret"))
+    for (String query : List.of("", "?token=false"))
       assertThat(node.put(KEYS + "plain" + query, "milk").headers().map())
           .doesNotContainKey("x-gramme-token");
-    assertThat(node.get(KEYS + "plain?token=secret").body()).isEqualTo("milk");
+    assertThat(node.get(KEYS + "plain?token=secret").statusCode()).isEqualTo(400);
   }
 
   @Test

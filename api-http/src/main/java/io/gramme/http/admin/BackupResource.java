@@ -13,6 +13,7 @@ import io.gramme.service.backup.BatchTerms;
 import io.gramme.service.backup.RecordBatch;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -40,6 +41,7 @@ public final class BackupResource {
   public DeferredResponse begin(Request request) {
     return requests.posted(
         request,
+        List.of("keep", "run"),
         document -> CompletableFuture.completedStage(backups.begin(kept(document), run(document))));
   }
 
@@ -47,6 +49,7 @@ public final class BackupResource {
   public DeferredResponse prune(Request request) {
     return requests.posted(
         request,
+        List.of("backup", "keep"),
         document ->
             backups.prune(document.text("backup"), document.count("keep", Backups.MAX_KEPT)));
   }

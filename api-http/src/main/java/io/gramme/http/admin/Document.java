@@ -1,5 +1,7 @@
 package io.gramme.http.admin;
 
+import com.google.common.collect.Lists;
+import io.gramme.api.text.UnknownPart;
 import io.gramme.cluster.access.ChangeId;
 import io.gramme.cluster.access.GrantScope;
 import io.gramme.cluster.access.Level;
@@ -11,7 +13,6 @@ import io.gramme.core.model.Excerpt;
 import io.gramme.core.model.Network;
 import io.gramme.core.model.NodeId;
 import io.gramme.documents.Documents;
-import io.gramme.http.exchange.Warnings;
 import io.gramme.service.ring.MembershipRequest;
 import io.gramme.service.security.Access;
 import java.util.Arrays;
@@ -21,13 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
  * The JSON object of an operator's request. Each method throws {@link IllegalArgumentException} for
- * an invalid field, with an error text for the operator. It remembers which fields were asked for,
- * because the others have no effect.
+ * an invalid field, with an error text for the operator.
  */
 final class Document {
 
@@ -39,41 +38,30 @@ final class Document {
   private static final String KINDS = "join, leave, replace, force-remove, capacity or zone";
 
   private final Map<String, Object> fields;
-  private final Set<String> asked = new TreeSet<>();
 
   Document(Map<String, Object> fields) {
     this.fields = fields;
   }
 
-  /** All fields, for a caller that reads them itself. */
-  Map<String, Object> fields() {
-    asked.addAll(fields.keySet());
-    return fields;
-  }
-
   /** The whole request, if another node has sent it. */
   <T extends Record> T as(Class<T> type) {
-    return Documents.read(Documents.tree(fields()), type);
+    return Documents.read(Documents.tree(fields), type);
   }
 
   boolean has(String name) {
-    asked.add(name);
     return fields.containsKey(name);
   }
 
   private Object value(String name) {
-    asked.add(name);
     return fields.get(name);
   }
 
-  /** A warning for each field that nothing has asked for so far. */
-  Warnings unusedFields() {
-    String known = asked.isEmpty() ? "no fields" : "the fields " + String.join(", ", asked);
-    return new Warnings(
-        fields.keySet().stream()
-            .filter(name -> !asked.contains(name))
-            .map(name -> new Excerpt(name) + " has no effect; this request has " + known)
-            .toList());
+  /** Rejects all other fields, which would have no effect. */
+  Document only(List<String> names) {
+    for (String name : fields.keySet())
+      if (!names.contains(name))
+        throw new IllegalArgumentException(new UnknownPart("field", name, names).sentence());
+    return this;
   }
 
   /** A text that is not empty. It is short and printable, because logs and errors contain it. */
@@ -133,16 +121,22 @@ final class Document {
   MembershipRequest request() {
     String kind = text("change");
     return switch (kind) {
-      case "join" -> new MembershipRequest.Join(endpoint("by"));
-      case "leave" -> new MembershipRequest.Leave(node("node"));
-      case "replace" -> new MembershipRequest.Replace(node("node"), endpoint("by"));
-      case "force-remove" -> new MembershipRequest.ForceRemove(node("node"));
-      case "capacity" -> new MembershipRequest.Capacity(node("node"), capacity());
-      case "zone" -> new MembershipRequest.Zone(node("node"), zone());
+      case "join" -> new MembershipRequest.Join(ofChange("by").endpoint("by"));
+      case "leave" -> new MembershipRequest.Leave(ofChange("node").node("node"));
+      case "replace" ->
+          new MembershipRequest.Replace(ofChange("node", "by").node("node"), endpoint("by"));
+      case "force-remove" -> new MembershipRequest.ForceRemove(ofChange("node").node("node"));
+      case "capacity" ->
+          new MembershipRequest.Capacity(ofChange("node", "capacity").node("node"), capacity());
+      case "zone" -> new MembershipRequest.Zone(ofChange("node", "zone").node("node"), zone());
       default ->
           throw new IllegalArgumentException(
               "\"" + new Excerpt(kind) + "\" is not a change; use " + KINDS);
     };
+  }
+
+  private Document ofChange(String... names) {
+    return only(Lists.asList("change", names));
   }
 
   /** The networks of a user; none if the field is missing. */

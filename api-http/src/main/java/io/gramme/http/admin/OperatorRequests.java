@@ -8,8 +8,8 @@ import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Json;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
-import io.gramme.http.exchange.Warnings;
 import io.gramme.service.AdminResult;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -29,11 +29,25 @@ record OperatorRequests(Limits limits) {
   private static final String NOT_AN_OBJECT = "the body must be a JSON object\n";
 
   /**
-   * Requires JSON, which HTML forms of other sites cannot send.
+   * Serves the request of an operator.
    *
-   * @param action reads its fields before it returns; the response warns of all others
+   * @param fields all that the request can have
    */
   DeferredResponse posted(
+      Request request,
+      List<String> fields,
+      Function<Document, CompletionStage<AdminResult>> action) {
+    return withDocument(request, document -> action.apply(document.only(fields)));
+  }
+
+  /** Serves the request of a node, whose version can have more fields. */
+  <T extends Record> DeferredResponse postedByNode(
+      Request request, Class<T> type, Function<T, CompletionStage<AdminResult>> action) {
+    return withDocument(request, document -> action.apply(document.as(type)));
+  }
+
+  /** Requires JSON, which HTML forms of other sites cannot send. */
+  private DeferredResponse withDocument(
       Request request, Function<Document, CompletionStage<AdminResult>> action) {
     if (!request.isJson())
       return DeferredResponse.now(
@@ -44,10 +58,7 @@ record OperatorRequests(Limits limits) {
     try {
       Optional<Map<String, Object>> fields = Json.parseStrictly(request.body());
       if (fields.isEmpty()) return DeferredResponse.now(Response.text(400, NOT_AN_OBJECT));
-      Document document = new Document(fields.get());
-      CompletionStage<AdminResult> stage = action.apply(document);
-      Warnings warnings = document.unusedFields();
-      return DeferredResponse.later(stage, result -> warnings.addedTo(shown(result)));
+      return answered(action.apply(new Document(fields.get())));
     } catch (IllegalArgumentException invalid) {
       return DeferredResponse.now(Response.text(400, invalid.getMessage() + "\n"));
     }

@@ -2,6 +2,7 @@ package io.gramme.http.admin;
 
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
+import java.util.List;
 
 /**
  * {@code POST /admin/reload}: reads the configuration again. Its status codes are those of {@link
@@ -16,6 +17,7 @@ public final class ReloadResource {
   }
 
   public DeferredResponse reload(Request request) {
-    return new OperatorRequests(settings.limits()).posted(request, document -> settings.reload());
+    return new OperatorRequests(settings.limits())
+        .posted(request, List.of(), document -> settings.reload());
   }
 }

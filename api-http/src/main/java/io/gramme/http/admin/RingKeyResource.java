@@ -16,6 +16,7 @@ import io.gramme.service.AdminResult;
 import io.gramme.service.security.RingKeyAdmin;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -55,17 +56,18 @@ public final class RingKeyResource {
 
   /** {@code POST /admin/security/key}: a POST, so that the audit log has it. */
   public DeferredResponse keys(Request request) {
-    return requests.posted(request, document -> done(keys.keys()));
+    return requests.posted(request, List.of(), document -> done(keys.keys()));
   }
 
   /** {@code POST /admin/security/token}. */
   public DeferredResponse token(Request request) {
-    return requests.posted(request, document -> done(keys.token()));
+    return requests.posted(request, List.of(), document -> done(keys.token()));
   }
 
   /** {@code POST /admin/security/join {"token": "gramme1:…"}}. */
   public DeferredResponse join(Request request) {
-    return requests.posted(request, document -> keys.join(JoinToken.parse(document.text("token"))));
+    return requests.posted(
+        request, List.of("token"), document -> keys.join(JoinToken.parse(document.text("token"))));
   }
 
   /** {@code GET /admin/security/enrolled}. */
@@ -76,13 +78,14 @@ public final class RingKeyResource {
   /** {@code POST /admin/security/rotate {"finish": false}}. */
   public DeferredResponse rotate(Request request) {
     return requests.posted(
-        request, document -> document.flag("finish") ? keys.finishRotation() : keys.rotate());
+        request,
+        List.of("finish"),
+        document -> document.flag("finish") ? keys.finishRotation() : keys.rotate());
   }
 
   /** {@code POST /internal/ring-keys}: a member sends a step of a rotation. */
   public DeferredResponse adopt(Request request) {
-    return requests.posted(
-        request, document -> keys.adopt(RingKeys.of(document.as(SecretKeys.class))));
+    return requests.postedByNode(request, SecretKeys.class, sent -> keys.adopt(RingKeys.of(sent)));
   }
 
   /** {@code POST /internal/enrol}: anyone may send it, because the token is its proof. */
@@ -100,10 +103,11 @@ public final class RingKeyResource {
           Response.overloaded(
               "overloaded: this address has sent more than %d enrolments in %d s; try again"
                   .formatted(MAX_ENROLMENTS, PERIOD.toSeconds())));
-    return requests.posted(
+    return requests.postedByNode(
         request,
-        document -> {
-          AdminResult result = keys.enrol(document.as(EnrolmentRequest.class));
+        EnrolmentRequest.class,
+        enrolment -> {
+          AdminResult result = keys.enrol(enrolment);
           if (result instanceof AdminResult.Refused refused)
             refusals.log(
                 "an enrolment from %s: %s"

@@ -6,6 +6,7 @@ import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.service.ring.RingAdmin;
+import java.util.List;
 
 /** Ring changes by operators, and the exchange of ring state between nodes. Thread-safe. */
 public final class RingResource {
@@ -20,12 +21,14 @@ public final class RingResource {
 
   /** {@code POST /admin/ring/create {"members": ["host:port", ...]}}. */
   public DeferredResponse create(Request request) {
-    return requests.posted(request, document -> ring.createRing(document.endpoints("members")));
+    return requests.posted(
+        request, List.of("members"), document -> ring.createRing(document.endpoints("members")));
   }
 
   /** {@code POST /admin/ring/join {"seed": "host:port"}}. */
   public DeferredResponse join(Request request) {
-    return requests.posted(request, document -> ring.join(document.endpoint("seed")));
+    return requests.posted(
+        request, List.of("seed"), document -> ring.join(document.endpoint("seed")));
   }
 
   /** {@code GET /admin/ring/changes}: the staged changes. */
@@ -38,7 +41,10 @@ public final class RingResource {
    * {@code by}, {@code capacity} or {@code zone}.
    */
   public DeferredResponse stage(Request request) {
-    return requests.posted(request, document -> ring.stage(document.request()));
+    return requests.posted(
+        request,
+        List.of("change", "node", "by", "capacity", "zone"),
+        document -> ring.stage(document.request()));
   }
 
   /** {@code DELETE /admin/ring/changes}: drops the staged changes. */
@@ -54,7 +60,9 @@ public final class RingResource {
   /** {@code POST /admin/ring/commit {"plan": "id", "force": false}}. */
   public DeferredResponse commit(Request request) {
     return requests.posted(
-        request, document -> ring.commit(document.text("plan"), document.flag("force")));
+        request,
+        List.of("plan", "force"),
+        document -> ring.commit(document.text("plan"), document.flag("force")));
   }
 
   /** {@code GET /admin/transfers}. */
@@ -64,12 +72,12 @@ public final class RingResource {
 
   /** {@code POST /admin/transfers/pause}. */
   public DeferredResponse pause(Request request) {
-    return requests.posted(request, document -> ring.pause());
+    return requests.posted(request, List.of(), document -> ring.pause());
   }
 
   /** {@code POST /admin/transfers/resume}. */
   public DeferredResponse resume(Request request) {
-    return requests.posted(request, document -> ring.resume());
+    return requests.posted(request, List.of(), document -> ring.resume());
   }
 
   /** {@code GET /internal/ring}: the ring state. */
@@ -79,6 +87,6 @@ public final class RingResource {
 
   /** {@code POST /internal/ring}: merges the ring state of another node. */
   public DeferredResponse accept(Request request) {
-    return requests.posted(request, document -> ring.accept(document.as(RingExchange.class)));
+    return requests.postedByNode(request, RingExchange.class, ring::accept);
   }
 }

@@ -50,7 +50,8 @@ public final class SecurityResource {
    * "require"}} or {@code {"access": "enforce", "force": false, "confirm": "3fa2c1d0"}}.
    */
   public DeferredResponse changeLevel(Request request) {
-    return requests.posted(request, this::change);
+    return requests.posted(
+        request, List.of("nodes", "clients", "access", "force", "confirm"), this::change);
   }
 
   private CompletionStage<AdminResult> change(Document document) {

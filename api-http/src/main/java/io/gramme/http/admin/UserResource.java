@@ -1,10 +1,12 @@
 package io.gramme.http.admin;
 
 import io.gramme.api.limits.Limits;
+import io.gramme.cluster.access.ChangeId;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.service.security.Access;
+import java.util.List;
 
 /** Users and their grants. Each change may have a {@code change_id}. Thread-safe. */
 public final class UserResource {
@@ -31,6 +33,7 @@ public final class UserResource {
   public DeferredResponse add(Request request) {
     return requests.posted(
         request,
+        List.of(NAME, "from", "secret", "password", ChangeId.FIELD),
         document ->
             access.addUser(
                 document.text(NAME),
@@ -42,7 +45,9 @@ public final class UserResource {
   /** {@code POST /admin/users/remove {"name": "shop"}}. */
   public DeferredResponse remove(Request request) {
     return requests.posted(
-        request, document -> access.removeUser(document.text(NAME), document.changeId()));
+        request,
+        List.of(NAME, ChangeId.FIELD),
+        document -> access.removeUser(document.text(NAME), document.changeId()));
   }
 
   /**
@@ -52,13 +57,16 @@ public final class UserResource {
   public DeferredResponse addSecret(Request request) {
     return requests.posted(
         request,
+        List.of(NAME, "secret", ChangeId.FIELD),
         document -> access.addSecret(document.text(NAME), document.secret(), document.changeId()));
   }
 
   /** {@code POST /admin/users/secrets/remove {"name": "shop"}}: removes the older secret. */
   public DeferredResponse removeSecret(Request request) {
     return requests.posted(
-        request, document -> access.removeSecret(document.text(NAME), document.changeId()));
+        request,
+        List.of(NAME, ChangeId.FIELD),
+        document -> access.removeSecret(document.text(NAME), document.changeId()));
   }
 
   /**
@@ -68,6 +76,7 @@ public final class UserResource {
   public DeferredResponse grant(Request request) {
     return requests.posted(
         request,
+        List.of("user", "permissions", "on", ChangeId.FIELD),
         document ->
             access.grant(
                 document.text("user"),
@@ -80,6 +89,7 @@ public final class UserResource {
   public DeferredResponse revoke(Request request) {
     return requests.posted(
         request,
+        List.of("user", "permissions", "on", ChangeId.FIELD),
         document ->
             access.revoke(
                 document.text("user"),

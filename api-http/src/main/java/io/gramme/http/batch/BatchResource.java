@@ -3,11 +3,8 @@ package io.gramme.http.batch;
 import io.gramme.api.limits.Limits;
 import io.gramme.api.metrics.RequestMetrics;
 import io.gramme.cluster.buckets.BucketProperties;
-import io.gramme.core.model.Attributes;
-import io.gramme.core.model.Excerpt;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.DeferredResponse;
-import io.gramme.http.exchange.Header;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Route;
@@ -15,7 +12,6 @@ import io.gramme.http.object.KeyDocument;
 import io.gramme.http.object.Parameters;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.service.data.KeyValue;
-import java.util.List;
 import java.util.function.Function;
 
 /** Reads or writes many keys of a bucket: {@code POST /types/T/buckets/B/batch}. Thread-safe. */
@@ -23,17 +19,6 @@ public record BatchResource(
     KeyValue store, KeyWindows windows, RequestMetrics metrics, Limits limits) {
 
   public static final int MAX_BODY_BYTES = 8 << 20;
-
-  /** A client that sends one of these expects an effect, which it would not have. */
-  private static final List<String> HEADERS_OF_ONE_KEY =
-      List.of(
-          "If-",
-          "X-Riak-If-",
-          "X-Riak-Vclock",
-          Attributes.META,
-          Attributes.INDEX,
-          "X-Gramme-Expires-In",
-          "X-Gramme-After");
 
   /** Whether a path is that of a batch. */
   public static boolean serves(Route route) {
@@ -58,21 +43,10 @@ public record BatchResource(
         new KeyDocument(path, properties, parameters.isSet("encoded", false), store::nowMillis);
     if (parameters.problem().isPresent()) return DeferredResponse.now(parameters.problem().get());
     try {
-      rejectPartsOfOneKey(request);
       return new Batch(this, request, keys, reading, single).deferred();
     } catch (InvalidBatchException e) {
       return DeferredResponse.now(
           Response.text(400, e.getMessage() + "; nothing was changed\n").because(e.reason()));
     }
-  }
-
-  private static void rejectPartsOfOneKey(Request request) {
-    for (Header header : request.headers())
-      if (HEADERS_OF_ONE_KEY.stream().anyMatch(header::startsWith))
-        throw new InvalidBatchException(
-            "the header " + new Excerpt(header.name()) + " does not apply to a batch");
-    for (String name : List.of("returnbody", "token"))
-      if (request.query().has(name, "true"))
-        throw new InvalidBatchException(name + "=true does not apply to a batch");
   }
 }

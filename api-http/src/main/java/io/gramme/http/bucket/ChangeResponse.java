@@ -10,7 +10,7 @@ import java.util.Map;
 /** Converts the outcome of a change of properties into a response. */
 public record ChangeResponse(PropertyOutcome outcome) {
 
-  /** Riak's clients need the status 204, so a header names the parts that have no effect. */
+  /** Riak's clients need the status 204, so a header has the warnings. */
   public Response response() {
     if (outcome instanceof PropertyOutcome.Stored stored)
       return new Warnings(stored.warnings()).addedTo(Response.noContent(Response.JSON));
@@ -32,7 +32,7 @@ public record ChangeResponse(PropertyOutcome outcome) {
     return switch (notStored.reason()) {
       case CONFLICT -> Response.text(409, text);
       case TOO_LARGE -> Response.text(413, text);
-      case NOT_ENCODABLE -> Response.text(400, text);
+      case NO_EFFECT, NOT_ENCODABLE -> Response.text(400, text);
       case DISK_FULL -> Response.text(507, text);
       case UNCONFIRMED -> Response.text(503, text).with("Retry-After", "1");
     };

@@ -132,14 +132,11 @@ public final class PropertiesResource {
     }
     Optional<Map<String, Object>> change = properties(document);
     if (change.isEmpty()) return DeferredResponse.now(Response.text(400, BAD_FORM));
-    return response(store.apply(new PropertyChange(change.get(), warnings(document))));
-  }
-
-  private static List<String> warnings(Map<String, Object> document) {
-    return document.keySet().stream()
-        .filter(name -> !FIELDS.contains(name))
-        .map(name -> new Excerpt(name) + " has no effect: it stands outside of props")
-        .toList();
+    for (String name : document.keySet())
+      if (!FIELDS.contains(name))
+        return DeferredResponse.now(
+            Response.text(400, new Excerpt(name) + " has no effect: it stands outside of props\n"));
+    return response(store.apply(new PropertyChange(change.get())));
   }
 
   private static DeferredResponse response(CompletionStage<PropertyOutcome> outcome) {

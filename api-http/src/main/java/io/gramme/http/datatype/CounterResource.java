@@ -15,7 +15,6 @@ import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Segment;
-import io.gramme.http.object.ExpiresInHeader;
 import io.gramme.http.object.Parameters;
 import io.gramme.http.object.RefusalResponse;
 import io.gramme.http.object.StateTag;
@@ -31,8 +30,6 @@ public record CounterResource(KeyValue store, Limits limits) {
 
   private static final Pattern INTEGER = Pattern.compile("[+-]?[0-9]{1,19}");
   private static final String NO_AMOUNT = "the body is one 64-bit integer, such as 5 or -3\n";
-  private static final String NO_LIFETIME =
-      "old counters do not support X-Gramme-Expires-In; use a bucket type with the datatype counter\n";
 
   /** Responds to a request for a key, in a bucket of the type {@code default}. */
   public DeferredResponse deferred(
@@ -60,11 +57,7 @@ public record CounterResource(KeyValue store, Limits limits) {
     ReadOptions reading = parameters.reading();
     WriteOptions writing = parameters.writing();
     boolean returnsValue = parameters.isSet("returnvalue", false);
-    Optional<Response> problem =
-        parameters.problem().or(() -> DataTypeResource.unsupportedHeader(request));
-    if (problem.isPresent()) return DeferredResponse.now(problem.get());
-    if (request.header(ExpiresInHeader.NAME).isPresent())
-      return DeferredResponse.now(Response.text(400, NO_LIFETIME));
+    if (parameters.problem().isPresent()) return DeferredResponse.now(parameters.problem().get());
     Optional<Operation> increment = increment(request.body());
     if (increment.isEmpty()) return DeferredResponse.now(Response.text(400, NO_AMOUNT));
     return DeferredResponse.later(

@@ -25,7 +25,6 @@ import io.gramme.http.object.WriteHeader;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.service.data.KeyValue;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -36,13 +35,6 @@ public final class DataTypeResource {
 
   static final String METHODS = "HEAD, GET, POST";
   private static final String CONTEXT = "X-Riak-Vclock";
-  private static final List<String> UNSUPPORTED_HEADERS =
-      List.of(
-          "If-Match",
-          "If-None-Match",
-          "If-Modified-Since",
-          "If-Unmodified-Since",
-          "X-Riak-If-Not-Modified");
 
   private final KeyValue store;
 
@@ -167,16 +159,9 @@ public final class DataTypeResource {
   }
 
   private static Optional<Response> headerProblem(Request request) {
-    if (!request.isJson())
-      return Optional.of(Response.text(415, "the Content-Type must be application/json\n"));
-    return unsupportedHeader(request);
-  }
-
-  static Optional<Response> unsupportedHeader(Request request) {
-    return UNSUPPORTED_HEADERS.stream()
-        .filter(name -> request.header(name).isPresent())
-        .findFirst()
-        .map(name -> Response.text(400, "updates of a datatype do not support " + name + "\n"));
+    return request.isJson()
+        ? Optional.empty()
+        : Optional.of(Response.text(415, "the Content-Type must be application/json\n"));
   }
 
   private static DeferredResponse now(Response response) {

@@ -52,6 +52,11 @@ public record EntityTags(boolean isAny, List<EntityTag> tags, boolean isReadable
     return new EntityTags(isAny, tags, isReadable);
   }
 
+  /** Whether the header is a star, or a valid list with at least one tag. */
+  public boolean isValid() {
+    return isReadable && (isAny || !tags.isEmpty());
+  }
+
   /** The first current tag that the header contains, weak or strong. For {@code If-None-Match}. */
   public Optional<String> findWeakly(List<String> current) {
     if (isAny) return current.stream().findFirst();

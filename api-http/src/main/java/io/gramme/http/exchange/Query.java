@@ -6,7 +6,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/** The query parameters of a request in their order. Unknown parameters have no effect. */
+/** The query parameters of a request in their order. */
 public record Query(List<Parameter> parameters) {
 
   /** A decoded parameter. */

@@ -6,9 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * The parts of a successful request that have no effect.
- *
- * @param sentences one for each part
+ * What the client of a successful request should know: what its change ends, that the node may have
+ * missed changes, or why a query has probably found nothing.
  */
 public record Warnings(List<String> sentences) {
 
@@ -17,7 +16,7 @@ public record Warnings(List<String> sentences) {
   /** By default, nginx accepts 4 KiB for all headers of a response. */
   private static final int MAX_HEADER_BYTES = 3_000;
 
-  /** The response with a header for the warnings. An error gets none: nothing had an effect. */
+  /** The response with a header for the warnings. An error gets none. */
   public Response addedTo(Response response) {
     if (sentences.isEmpty() || response.isProblem()) return response;
     WarningText text =

@@ -1,5 +1,6 @@
 package io.gramme.http.object;
 
+import io.gramme.api.keys.KeyRules;
 import io.gramme.api.keys.RefusalText;
 import io.gramme.api.limits.Limits;
 import io.gramme.api.waiting.WaitingRequests;
@@ -113,14 +114,17 @@ public final class Parameters {
     return isConsistent ? readingByVote() : reading().ofBatch();
   }
 
-  /** The options of a read in a consistent type, which ignores quorums. */
+  /** The options of a read in a consistent type. No quorum could return a later value. */
   ReadOptions readingByVote() {
     Quorum any = Quorum.DEFAULT;
     return new ReadOptions(any, any, any, Flag.DEFAULT, Flag.DEFAULT, timeout(), trace);
   }
 
-  /** The options of a write or delete in a consistent type, which ignores quorums. */
+  /** The options of a write or delete in a consistent type, which always waits for a majority. */
   WriteOptions writingByVote() {
+    for (String name : List.of("w", "pw", "dw", "rw", "node_confirms"))
+      KeyRules.voteProblem(name, quorum(name), replicas)
+          .ifPresent(it -> unsatisfiable(Response.text(400, it + "\n")));
     Quorum any = Quorum.DEFAULT;
     return new WriteOptions(
         any,

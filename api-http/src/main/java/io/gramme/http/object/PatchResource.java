@@ -5,6 +5,7 @@ import io.gramme.api.limits.Limits;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.causality.Tag;
 import io.gramme.core.causality.Version;
+import io.gramme.core.model.Attributes;
 import io.gramme.core.model.Key;
 import io.gramme.core.patch.Patch;
 import io.gramme.documents.ErrorReason;
@@ -13,13 +14,11 @@ import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Segment;
-import io.gramme.http.exchange.Warnings;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.Trace;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.service.data.KeyValue;
-import java.util.List;
 import java.util.Optional;
 
 /** The method PATCH of one key: renewals, merge patches and increments. Thread-safe. */
@@ -33,9 +32,8 @@ public record PatchResource(KeyValue store, Limits limits) {
       "a renewal needs a consistent bucket type or a bucket without siblings, because it would stay as a sibling of a concurrent delete";
   private static final String WITH_CONDITION =
       "a PATCH has a condition or a context only in a consistent bucket type; leave it out\n";
-  private static final Warnings METADATA_IGNORED =
-      new Warnings(
-          List.of("a PATCH keeps the metadata, links and index entries; a PUT replaces them"));
+  private static final String WITH_LINKS =
+      "the header Link has no effect here; a PATCH keeps the links, and a PUT replaces them\n";
 
   /** Whether a request is an increment, whose response always shows the value. */
   public static boolean isIncrement(Request request) {
@@ -49,6 +47,8 @@ public record PatchResource(KeyValue store, Limits limits) {
     if (problem.isPresent()) return DeferredResponse.now(Response.text(400, problem.get() + "\n"));
     if (properties.dataType().isPresent())
       return conflict(OF_DATA_TYPE, ErrorReason.WRONG_DATA_TYPE);
+    if (request.header(Attributes.LINK).isPresent())
+      return DeferredResponse.now(Response.text(400, WITH_LINKS));
     Key key = new Key(path.toBucket(), name.bytes());
     Trace trace = Explanation.traceOf(request);
     Parameters parameters = new Parameters(request, properties.replicas(), limits, trace);
@@ -63,10 +63,7 @@ public record PatchResource(KeyValue store, Limits limits) {
     else if (properties.keepsSiblings())
       deferred = conflict(WITH_SIBLINGS, ErrorReason.WRONG_BUCKET_TYPE);
     else deferred = renew(request, path, key, parameters, renewal);
-    if (trace.isOn()) deferred = ObjectResource.explained(deferred, request, trace);
-    return ObjectMetadata.of(request, path).list().isEmpty()
-        ? deferred
-        : METADATA_IGNORED.addedTo(deferred);
+    return trace.isOn() ? ObjectResource.explained(deferred, request, trace) : deferred;
   }
 
   private DeferredResponse renew(

@@ -18,11 +18,13 @@ import java.util.Optional;
  */
 record ReadConditions(Request request, Conditions conditions) {
 
-  /** The response {@code full} if the conditions hold. Otherwise 304 or 412. */
+  /** The response {@code full} if the conditions hold. Otherwise 304, 400 or 412. */
   Response applyTo(Response full) {
     List<String> tags = tags(full);
     Optional<HttpDate> modified = full.header("Last-Modified").flatMap(HttpDate::parse);
     if (conditions.has(Field.IF_MATCH)) {
+      if (!conditions.tags(Field.IF_MATCH).isValid())
+        return Response.text(400, Field.IF_MATCH + " must be " + WriteConditions.TAGS + "\n");
       if (!conditions.tags(Field.IF_MATCH).hasStrongly(tags)) return failed(Field.IF_MATCH);
     } else if (conditions.date(Field.IF_UNMODIFIED_SINCE).isPresent()
         && !isUnmodifiedSince(Field.IF_UNMODIFIED_SINCE, modified)) {

@@ -30,7 +30,6 @@ public record TokenHeaders(Request request, BucketProperties properties) {
     return request.header(AFTER).isPresent() || asksForToken(request);
   }
 
-  /** Other values are ignored: programs may use the parameter, as for a proxy. */
   private static boolean asksForToken(Request request) {
     return request.query().first(PARAMETER).filter("true"::equals).isPresent();
   }

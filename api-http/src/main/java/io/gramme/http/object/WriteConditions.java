@@ -30,6 +30,8 @@ record WriteConditions(Request request, Conditions conditions) {
   /** The tags travel to the coordinator, which compares them in each attempt. */
   private static final int MAX_TAGS = 100;
 
+  static final String TAGS = "* or a list of ETags in quotes";
+
   static WriteConditions of(Request request) {
     return new WriteConditions(request, Conditions.of(request));
   }
@@ -41,7 +43,8 @@ record WriteConditions(Request request, Conditions conditions) {
 
   /**
    * 400 for an invalid condition. A read may ignore such a header, but a write would then lose the
-   * protection that the client requests. An invalid {@code If-Match} matches nothing.
+   * protection that the client requests. An invalid {@code If-Match} can never hold, so 412 would
+   * make its client read and try again forever.
    */
   Optional<Response> problem() {
     for (Field field : List.of(Field.IF_MATCH, Field.IF_NONE_MATCH))
@@ -49,8 +52,10 @@ record WriteConditions(Request request, Conditions conditions) {
         return Optional.of(
             Response.text(
                 400, request.nameOf(field.toString()) + " has at most " + MAX_TAGS + " ETags\n"));
+    if (conditions.has(Field.IF_MATCH) && !conditions.tags(Field.IF_MATCH).isValid())
+      return problem(Field.IF_MATCH, TAGS);
     if (conditions.has(Field.IF_NONE_MATCH) && !protects(conditions.tags(Field.IF_NONE_MATCH)))
-      return problem(Field.IF_NONE_MATCH, "* or a list of ETags in quotes");
+      return problem(Field.IF_NONE_MATCH, TAGS);
     if (conditions.has(Field.IF_UNMODIFIED_SINCE)
         && !conditions.has(Field.IF_MATCH)
         && conditions.date(Field.IF_UNMODIFIED_SINCE).isEmpty())
@@ -64,8 +69,7 @@ record WriteConditions(Request request, Conditions conditions) {
 
   /** An empty list, an empty tag or a star in quotes is meant as a star, but would always hold. */
   private static boolean protects(EntityTags tags) {
-    return tags.isReadable()
-        && (tags.isAny() || !tags.tags().isEmpty())
+    return tags.isValid()
         && tags.tags().stream().noneMatch(it -> it.text().replace("*", "").isBlank());
   }
 

@@ -70,11 +70,6 @@ final class EmptyResults {
 
   private static List<String> mistakesIn(TermRange range) {
     List<String> sentences = new ArrayList<>();
-    if (range.from().compareTo(range.to()) > 0)
-      sentences.add(
-          "the range is empty, because its first end is above its second"
-              + (range.index().hasNumbers() ? "" : " as a text")
-              + "; the lower end comes first, also with order=desc");
     if (!range.index().hasNumbers()
         && (range.from().bytes().text() + range.to().bytes().text()).contains(" "))
       sentences.add("the term has a space; in a path, + is a space, and %2B a plus sign");

@@ -80,19 +80,24 @@ public final class RouteTable {
         forOperators("/admin/anti-entropy").get(OBSERVE, to -> to.system()::antiEntropy),
         forOperators("/admin/slow").get(OBSERVE, to -> to.system()::slow),
         forOperators("/admin/consistency").get(OBSERVE, to -> to.system()::consistency),
-        forOperators("/admin/connect-back").get(OBSERVE, to -> to.connectBack()::reached),
+        forOperators("/admin/connect-back")
+            .get(OBSERVE, to -> to.connectBack()::reached)
+            .taking("ports token"),
         forOperators("/admin/reload").post(OPERATE, to -> to.reload()::reload),
         forOperators("/admin/backups")
             .get(OBSERVE, to -> to.backups()::state)
-            .post(OPERATE, to -> to.backups()::begin),
+            .post(OPERATE, to -> to.backups()::begin)
+            .taking("of unrepaired unfilled"),
         forOperators("/admin/backups/prune").post(OPERATE, to -> to.backups()::prune),
         forOperators("/admin/restore/properties")
             .get(OPERATE, to -> to.restore()::properties)
             .post(OPERATE, to -> to.restore()::createType)
             .put(OPERATE, to -> to.restore()::change)
+            .taking("type bucket")
             .unless(Resources::incomplete),
         forOperators("/admin/restore/keys")
             .get(OPERATE, to -> to.restore()::keys)
+            .taking("type bucket")
             .unless(Resources::incomplete));
   }
 

@@ -61,14 +61,31 @@ public final class Router {
     Optional<Response> obstacle =
         bodyProblem(request)
             .or(() -> route.isData() ? resources.incomplete() : Optional.empty())
-            .or(() -> row.flatMap(it -> it.obstacle().apply(resources)));
+            .or(() -> row.flatMap(it -> it.obstacle().apply(resources)))
+            .or(() -> partWithoutEffect(request, row).map(it -> Response.text(400, it + "\n")));
     if (obstacle.isPresent()) return DeferredResponse.now(obstacle.get());
-    if (route.isData())
-      return DataParameters.unknownIn(request)
-          .addedTo(new DataRequest(request, resources, audited).deferred());
+    if (route.isData()) return new DataRequest(request, resources, audited).deferred();
     if (route instanceof Route.Server) return resources.system().server(request);
     return row.map(it -> audited.changed(request, it.path(), it.deferred(request, resources)))
         .orElseGet(() -> DeferredResponse.now(Response.noSuchResource()));
+  }
+
+  /**
+   * A success must mean that each part of the request has had its effect. A member of a later
+   * version can send more than this node knows, and a browser asks for the files of the console.
+   */
+  private static Optional<String> partWithoutEffect(Request request, Optional<Row> row) {
+    Route route = request.route();
+    if (request.method().equals("OPTIONS") || route instanceof Route.Nothing)
+      return Optional.empty();
+    if (!route.isData() && row.filter(it -> it.checksParts(request)).isEmpty())
+      return Optional.empty();
+    if (route.isData() && request.method().equals("DELETE") && request.body().size() > 0)
+      return Optional.of("the body of a DELETE has no effect; leave it out");
+    return row.map(Row::parameters)
+        .orElseGet(() -> KnownParameters.ofData(request))
+        .problemIn(request)
+        .or(() -> KnownHeaders.problemIn(request));
   }
 
   private static Optional<Response> bodyProblem(Request request) {

@@ -23,6 +23,7 @@ record Row(
     boolean isForClients,
     List<Method> methods,
     Set<Trait> traits,
+    KnownParameters parameters,
     Function<Resources, Optional<Response>> obstacle) {
 
   /** Selects the function of a resource that responds to a request. */
@@ -40,12 +41,14 @@ record Row(
 
   /** A path of both ports. */
   static Row forClients(String path) {
-    return new Row(path, true, List.of(), Set.of(), resources -> Optional.empty());
+    return new Row(
+        path, true, List.of(), Set.of(), KnownParameters.NONE, resources -> Optional.empty());
   }
 
   /** A path that only the operator port serves, if the node has one. */
   static Row forOperators(String path) {
-    return new Row(path, false, List.of(), Set.of(), resources -> Optional.empty());
+    return new Row(
+        path, false, List.of(), Set.of(), KnownParameters.NONE, resources -> Optional.empty());
   }
 
   /** Adds GET and HEAD. */
@@ -67,17 +70,29 @@ record Row(
 
   private Row with(Method method) {
     List<Method> more = Stream.concat(methods.stream(), Stream.of(method)).toList();
-    return new Row(path, isForClients, more, traits, obstacle);
+    return new Row(path, isForClients, more, traits, parameters, obstacle);
   }
 
   /** Sets the traits. */
   Row as(Trait... all) {
-    return new Row(path, isForClients, methods, Set.of(all), obstacle);
+    return new Row(path, isForClients, methods, Set.of(all), parameters, obstacle);
   }
 
   /** Sets the obstacle. */
   Row unless(Function<Resources, Optional<Response>> other) {
-    return new Row(path, isForClients, methods, traits, other);
+    return new Row(path, isForClients, methods, traits, parameters, other);
+  }
+
+  /** Adds parameters, which spaces separate. */
+  Row taking(String names) {
+    return new Row(path, isForClients, methods, traits, parameters.and(names), obstacle);
+  }
+
+  /** Whether the node refuses the parts of a request that would have no effect. */
+  boolean checksParts(Request request) {
+    return method(request).isPresent()
+        && !path.startsWith("/internal/")
+        && !traits.contains(Trait.FOLDER);
   }
 
   /** The method of a request; empty if the path does not have it. */

@@ -19,7 +19,6 @@ import io.gramme.pb.wire.PropsResponse;
 import io.gramme.pb.wire.SetBucketRequest;
 import io.gramme.pb.wire.SetTypeRequest;
 import io.gramme.service.data.Buckets;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -90,7 +89,7 @@ public record PropertyRequests(Call call) {
       Map<String, Object> values,
       Function<PropertyChange, CompletionStage<PropertyOutcome>> store) {
     if (values.isEmpty()) return Reply.EMPTY.now();
-    return store.apply(new PropertyChange(values, List.of())).thenApply(PropertyRequests::reply);
+    return store.apply(new PropertyChange(values)).thenApply(PropertyRequests::reply);
   }
 
   private static Reply reply(PropertyOutcome outcome) {
@@ -104,7 +103,7 @@ public record PropertyRequests(Call call) {
   private static RequestOutcome outcome(PropertyOutcome.Reason reason) {
     return switch (reason) {
       case CONFLICT -> RequestOutcome.CONFLICT;
-      case TOO_LARGE, NOT_ENCODABLE -> RequestOutcome.REFUSED;
+      case NO_EFFECT, TOO_LARGE, NOT_ENCODABLE -> RequestOutcome.REFUSED;
       case DISK_FULL -> RequestOutcome.FAILED;
       case UNCONFIRMED -> RequestOutcome.UNAVAILABLE;
     };

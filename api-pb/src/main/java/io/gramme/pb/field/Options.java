@@ -1,5 +1,6 @@
 package io.gramme.pb.field;
 
+import io.gramme.api.keys.KeyRules;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.quorum.Quorum;
 import io.gramme.request.coordination.ReadOptions;
@@ -8,6 +9,7 @@ import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOptions.SyncOnWrite;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Collects the options of one request. Messages have no common interface, so the caller passes each
@@ -48,25 +50,25 @@ public final class Options {
 
   /** The number of replicas that must acknowledge a write. */
   public Options w(boolean isPresent, int number) throws RejectedException {
-    if (isPresent) w = quorum(number);
+    if (isPresent) w = ofWrite("w", number);
     return this;
   }
 
   /** The number of replicas that must store a write durably. */
   public Options dw(boolean isPresent, int number) throws RejectedException {
-    if (isPresent) dw = quorum(number);
+    if (isPresent) dw = ofWrite("dw", number);
     return this;
   }
 
   /** The number of primaries that must acknowledge a write. */
   public Options pw(boolean isPresent, int number) throws RejectedException {
-    if (isPresent) pw = quorum(number);
+    if (isPresent) pw = ofWrite("pw", number);
     return this;
   }
 
   /** The default of {@code r} and {@code w} for a delete. */
   public Options rw(boolean isPresent, int number) throws RejectedException {
-    if (isPresent) rw = positive("rw", number);
+    if (isPresent) rw = bucket.isConsistent() ? ofWrite("rw", number) : positive("rw", number);
     return this;
   }
 
@@ -124,6 +126,13 @@ public final class Options {
   private Quorum positive(String name, int number) throws RejectedException {
     if (number == 0 && !bucket.isConsistent())
       throw new RejectedException(name + " must be 1 or more");
+    return quorum(number);
+  }
+
+  private Quorum ofWrite(String name, int number) throws RejectedException {
+    Optional<String> problem =
+        KeyRules.voteProblem(name, QuorumNumber.toQuorum(number), bucket.replicas());
+    if (bucket.isConsistent() && problem.isPresent()) throw new RejectedException(problem.get());
     return quorum(number);
   }
 

@@ -47,6 +47,8 @@ public final class QueryRequests {
 
   private static ClientQuery parse(IndexRequest request, NamedBucket bucket)
       throws RejectedException {
+    if (request.getReturnBody() || !request.getCoverContext().isEmpty())
+      throw new RejectedException("Invalid query: return_body and cover_context are not supported");
     QueryFields fields =
         new QueryFields(
             Bytes.blob(request.getIndex()),

@@ -157,8 +157,9 @@ public final class Exchange {
 
   /** A field of two bytes becomes objects, so the length alone does not bound a message. */
   private boolean reserveFields(Row<?> of, ByteString bytes) throws InvalidProtocolBufferException {
+    long fields = of.countFields(bytes);
     boolean isSmall = bytes.size() <= ByteBudget.LARGE_BYTES / FIELD_BYTES;
-    return isSmall || requestBytes.resize(bytes.size() + of.countFields(bytes) * FIELD_BYTES);
+    return isSmall || requestBytes.resize(bytes.size() + fields * FIELD_BYTES);
   }
 
   private <M extends Message> CompletionStage<Reply> counted(

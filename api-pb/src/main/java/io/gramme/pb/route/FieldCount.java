@@ -9,7 +9,8 @@ import com.google.protobuf.WireFormat;
 import java.io.IOException;
 
 /**
- * Counts the fields in the bytes of a message, at all depths, without memory for them.
+ * Counts the fields in the bytes of a message, at all depths, without memory for them. It rejects
+ * those that the parser would drop, because they would have no effect.
  *
  * @param type of the message
  */
@@ -35,19 +36,30 @@ record FieldCount(Descriptor type) {
     for (int tag = input.readTag(); tag != 0; tag = input.readTag()) {
       fields++;
       FieldDescriptor field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
-      if (field != null && isMessage(field, tag)) {
+      if (field == null || WireFormat.getTagWireType(tag) != field.getLiteType().getWireType()) {
+        skipEmpty(type, tag, input);
+      } else if (field.getType() == FieldDescriptor.Type.MESSAGE) {
         int outerLimit = input.pushLimit(input.readRawVarint32());
         fields += count(field.getMessageType(), input, depth + 1);
         input.popLimit(outerLimit);
-      } else if (!input.skipField(tag)) {
-        throw new InvalidProtocolBufferException("a group ends that has not begun");
+      } else if (field.getType() != FieldDescriptor.Type.ENUM) {
+        input.skipField(tag);
+      } else if (field.getEnumType().findValueByNumber(input.readEnum()) == null) {
+        throw new InvalidProtocolBufferException(field.getName() + " has an unknown value");
       }
     }
     return fields;
   }
 
-  private static boolean isMessage(FieldDescriptor field, int tag) {
-    return field.getType() == FieldDescriptor.Type.MESSAGE
-        && WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED;
+  /** Some encoders send each field of their version. One that is 0 or empty asks for nothing. */
+  private static void skipEmpty(Descriptor type, int tag, CodedInputStream input)
+      throws IOException {
+    int form = WireFormat.getTagWireType(tag);
+    boolean beginsWithNumber =
+        form == WireFormat.WIRETYPE_VARINT || form == WireFormat.WIRETYPE_LENGTH_DELIMITED;
+    if (!beginsWithNumber || input.readRawVarint64() != 0)
+      throw new InvalidProtocolBufferException(
+          "the field %d of %s has no effect here; leave it out"
+              .formatted(WireFormat.getTagFieldNumber(tag), type.getName()));
   }
 }

@@ -16,6 +16,15 @@ import org.junit.jupiter.api.Test;
 class FieldCountTest {
 
   @Test
+  void rejectsAnUnknownFieldUnlessItIsEmpty() throws Exception {
+    FieldCount count = new FieldCount(Content.getDescriptor());
+    byte ttl = 12 << 3;
+    assertThat(count.in(ByteString.copyFrom(new byte[] {ttl, 0}))).isOne();
+    assertThatThrownBy(() -> count.in(ByteString.copyFrom(new byte[] {ttl, 60})))
+        .hasMessageStartingWith("the field 12 of Content has no effect");
+  }
+
+  @Test
   void countsFieldsOfNestedMessagesButNotOfValues() throws Exception {
     Content links =
         Content.newBuilder()

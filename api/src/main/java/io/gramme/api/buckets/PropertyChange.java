@@ -9,10 +9,9 @@ import java.util.Map;
  * The request of a client to change some properties.
  *
  * @param values JSON values by name; they are not checked yet, and can be null
- * @param warnings a sentence for each other part of the request that has no effect
  * @param isCopy whether an import or a restore brings the values from another ring
  */
-public record PropertyChange(Map<String, Object> values, List<String> warnings, boolean isCopy) {
+public record PropertyChange(Map<String, Object> values, boolean isCopy) {
 
   /** Riak accepts these flags also as a text in any case, and as an integer. */
   private static final List<String> FLAGS_OF_RIAK =
@@ -28,13 +27,13 @@ public record PropertyChange(Map<String, Object> values, List<String> warnings, 
     for (String name : FLAGS_OF_RIAK) values.computeIfPresent(name, (key, value) -> asFlag(value));
   }
 
-  public PropertyChange(Map<String, Object> values, List<String> warnings) {
-    this(values, warnings, false);
+  public PropertyChange(Map<String, Object> values) {
+    this(values, false);
   }
 
   /** This change as a part of an import or a restore. */
   public PropertyChange asCopy() {
-    return new PropertyChange(values, warnings, true);
+    return new PropertyChange(values, true);
   }
 
   /** The boolean that a value states, or else the value. */

@@ -38,14 +38,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks changes of properties, and stores them. Riak's clients expect a success for properties
- * that have no effect here, so the log and the outcome name these. Thread-safe.
+ * Checks changes of properties, and stores them. The log and the outcome name what a change ends.
+ * Thread-safe.
  */
 public record PropertyChanges(Buckets buckets, Limits limits) {
 
   private static final Logger LOG = LoggerFactory.getLogger(PropertyChanges.class);
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int MAX_LOG_CHARACTERS = 20_000;
+  private static final int MAX_ERROR_CHARACTERS = 2_000;
   private static final String FEED_ENDS =
       "the change feed ends, and the nodes delete its logs; if it begins again, its consumers"
           + " receive 410";
@@ -69,8 +70,7 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
       Bucket bucket, BucketProperties before, String index, String field) {
     Map<String, String> all = before.indexes().toProperty();
     all.put(index, field);
-    return change(
-        bucket, before, new PropertyChange(Map.of(BucketProperties.INDEXES, all), List.of()));
+    return change(bucket, before, new PropertyChange(Map.of(BucketProperties.INDEXES, all)));
   }
 
   /** Removes one declared index of a bucket. */
@@ -204,6 +204,13 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
                 !shown.contains(each.getKey())
                     && IneffectiveProperty.isRemoval(each.getKey(), each.getValue(), before));
     BucketProperties after = before.with(values);
+    List<String> ineffective = withoutEffect(change, isNew ? Map.of() : before.asMap(), after);
+    if (!ineffective.isEmpty())
+      return CompletableFuture.completedStage(
+          new NotStored(
+              Reason.NO_EFFECT,
+              "nothing was changed, because "
+                  + new WarningText(ineffective).upTo(MAX_ERROR_CHARACTERS)));
     Optional<String> excess = excess(before, after);
     if (excess.isPresent())
       return CompletableFuture.completedStage(new NotStored(Reason.TOO_LARGE, excess.get()));
@@ -213,6 +220,21 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
               .formatted(ChangeFeeds.MAX_MEMBERS, buckets.members()));
     return warned(
         store.apply(toStore(values, before)), subject, warnings(change, before, after, isNew));
+  }
+
+  /**
+   * A sentence for each property that would mislead its sender. Clients send back the documents
+   * that they have read, and a copy carries all that the other ring has stored.
+   */
+  private static List<String> withoutEffect(
+      PropertyChange change, Map<String, Object> current, BucketProperties after) {
+    if (change.isCopy()) return List.of();
+    Map<String, Object> changed = new HashMap<>(change.values());
+    changed.entrySet().removeAll(current.entrySet());
+    return IneffectiveProperty.among(changed, after).stream()
+        .filter(IneffectiveProperty::canMislead)
+        .map(IneffectiveProperty::sentence)
+        .toList();
   }
 
   /** The values with only the indexes that change, so that the change undoes no other. */
@@ -276,9 +298,6 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
     List<String> warnings = losses(before, after, isNew);
     if (change.values().containsKey(BucketProperties.DURABILITY))
       crashLoss(after).ifPresent(warnings::add);
-    for (IneffectiveProperty each : IneffectiveProperty.among(change.values(), after))
-      warnings.add(each.sentence());
-    warnings.addAll(change.warnings());
     return List.copyOf(warnings);
   }
 

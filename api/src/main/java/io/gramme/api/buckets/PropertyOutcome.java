@@ -11,8 +11,7 @@ public sealed interface PropertyOutcome {
   /**
    * The change is stored.
    *
-   * @param warnings a sentence for each part that has no effect, for the end of a change feed or an
-   *     index, and for an {@code n_val} above the N of the ring
+   * @param warnings a sentence for each function or guarantee that the change ends
    */
   record Stored(List<String> warnings) implements PropertyOutcome {}
 
@@ -46,6 +45,8 @@ public sealed interface PropertyOutcome {
 
   /** Why valid values are not stored. */
   enum Reason {
+    /** A property would have no effect. */
+    NO_EFFECT,
     /** The state of the ring prevents the creation of the type, or a change feed. */
     CONFLICT,
 

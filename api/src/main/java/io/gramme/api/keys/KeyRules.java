@@ -9,6 +9,7 @@ import io.gramme.core.model.Excerpt;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Value;
 import io.gramme.core.model.Value.Attribute;
+import io.gramme.core.quorum.Quorum;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -56,6 +57,16 @@ public final class KeyRules {
             + " bytes, and these have "
             + bytes
             + "; each repeats the names of its bucket, index and key");
+  }
+
+  /** The sentence for a quorum that a write in a consistent type would not wait for. */
+  public static Optional<String> voteProblem(String name, Quorum quorum, int replicas) {
+    int majority = Quorum.QUORUM.among(replicas);
+    return quorum.or(Quorum.QUORUM).among(replicas) <= majority
+        ? Optional.empty()
+        : Optional.of(
+            "%s above %d has no effect here; a consistent type waits for a majority of the replicas"
+                .formatted(name, majority));
   }
 
   /** The sentence for a value above {@link Limits#maxValueBytes}. */

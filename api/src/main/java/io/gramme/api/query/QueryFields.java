@@ -60,7 +60,14 @@ public record QueryFields(
   private TermRange range(IndexName name) throws InvalidQueryException {
     if (name.equals(IndexName.BUCKET)) return TermRange.ALL_KEYS;
     if (terms.isEmpty()) throw invalid("it needs a term, or the two ends of a range");
-    return new TermRange(name, term(name, terms.get(0)), term(name, terms.get(terms.size() - 1)));
+    Term from = term(name, terms.get(0));
+    Term to = term(name, terms.get(terms.size() - 1));
+    if (from.compareTo(to) > 0)
+      throw invalid(
+          "the first end of the range is above its second"
+              + (name.hasNumbers() ? "" : " as a text")
+              + "; the lower end comes first, also in descending order");
+    return new TermRange(name, from, to);
   }
 
   private Term term(IndexName name, Blob text) throws InvalidQueryException {

@@ -3,11 +3,7 @@ package io.gramme.api.text;
 import java.util.List;
 import java.util.StringJoiner;
 
-/**
- * The line that names the parts of a successful request that have no effect.
- *
- * @param sentences one for each part
- */
+/** Several sentences as one line of a limited length. */
 public record WarningText(List<String> sentences) {
 
   private static final String SEPARATOR = " | ";
@@ -17,7 +13,7 @@ public record WarningText(List<String> sentences) {
     StringJoiner text = new StringJoiner(SEPARATOR);
     for (int i = 0; i < sentences.size(); i++) {
       if (text.length() + sentences.get(i).length() > maxCharacters)
-        return text.add(sentences.size() - i + " more have no effect").toString();
+        return text.add("and " + (sentences.size() - i) + " more").toString();
       text.add(sentences.get(i));
     }
     return text.toString();

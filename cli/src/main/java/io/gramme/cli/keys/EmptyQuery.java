@@ -6,9 +6,6 @@ import io.gramme.cli.session.ObjectPath;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.core.codec.PercentCode;
 import io.gramme.core.index.IndexName;
-import io.gramme.core.index.Term;
-import io.gramme.core.model.Blob;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -25,13 +22,8 @@ record EmptyQuery(AdvisoryReads reads, ObjectPath bucket, IndexName index, Strin
   private static final String ALL_TEXTS = "%00/" + "%FF".repeat(32);
   private static final String ALL_INTEGERS = "-" + "9".repeat(100) + "/" + "9".repeat(100);
 
-  /** Returns a note if the range, the index or the bucket is certainly empty. */
-  Optional<String> note(List<Blob> ends) {
-    List<Term> terms = ends.stream().flatMap(it -> index.term(it).stream()).toList();
-    if (terms.size() == 2 && terms.get(0).compareTo(terms.get(1)) > 0)
-      return Optional.of(
-          "The range is empty, because its first end is above its second"
-              + (index.hasNumbers() ? "." : " as a text. An index NAME_num compares numbers."));
+  /** Returns a note if the index or the bucket is certainly empty. */
+  Optional<String> note() {
     String name = PercentCode.encode(index.bytes());
     if (index.hasEntries()
         && !isEmpty(name + "/" + (index.hasNumbers() ? ALL_INTEGERS : ALL_TEXTS)))

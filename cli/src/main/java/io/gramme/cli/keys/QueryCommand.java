@@ -97,7 +97,7 @@ public final class QueryCommand {
             ObjectPath.parse(parsed.first(), KeyCommands.typeOf(parsed), isEncoded),
             index(parsed),
             KeyCommands.query(parsed, "max_results=1"))
-        .note(parsed.arguments().stream().skip(2).map(it -> bytes(it, parsed)).toList())
+        .note()
         .ifPresent(session.console()::errorLine);
   }
 

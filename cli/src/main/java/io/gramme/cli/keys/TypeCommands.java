@@ -17,23 +17,17 @@ import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
 import io.gramme.cli.terminal.JsonOutline;
 import io.gramme.cluster.buckets.BucketProperties;
-import io.gramme.cluster.buckets.IneffectiveProperty;
 import io.gramme.core.model.DataType;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import org.apache.hc.core5.http.HttpStatus;
 
 /** The commands for bucket types and for the properties of types and buckets. */
 public final class TypeCommands {
 
   private static final Option RESET =
       Option.flag("--reset", "Reset the bucket to the properties of its type.");
-  private static final Option FORCE =
-      Option.flag("--force", "Create the type although a property looks like a misspelt datatype.");
   private static final Option WAIT =
       new Option("--wait", "SECONDS", "Time for the replicas of a consistent type to enrol (60).");
   private static final String CREATE = "create";
@@ -56,7 +50,7 @@ public final class TypeCommands {
                 tree.has("types") ? TypeTable.lines(tree.path("types")) : Action.confirmation(tree))
         .withExample("types create carts n_val=3 allow_mult=true")
         .withExample("types create names gramme_consistent=true")
-        .with(FORCE, WAIT);
+        .with(WAIT);
   }
 
   private static Action properties() {
@@ -83,13 +77,6 @@ public final class TypeCommands {
     List<String> changes = parsed.arguments().subList(2, parsed.arguments().size());
     String type = ObjectPath.parse("", parsed.second(), false).type();
     ObjectNode properties = properties(changes);
-    Optional<String> misspelt = misspeltDataType(properties);
-    if (misspelt.isPresent() && !parsed.force())
-      return NodeResponse.text(
-          HttpStatus.SC_CONFLICT,
-          misspelt.get()
-              + " has no effect; the nearest property is datatype. A type cannot get a datatype"
-              + " later, and cannot be deleted. Correct the name, or add --force.");
     ObjectRequest request = ObjectRequest.of("POST", "/types/" + type);
     EnrolmentWait wait = new EnrolmentWait(session, waitOf(parsed));
     NodeResponse created =
@@ -116,20 +103,6 @@ public final class TypeCommands {
     ObjectNode result = created.tree().deepCopy();
     result.put("done", String.join(" ", sentences)).put("enrolled", obstacles.isEmpty());
     return NodeResponse.of(result);
-  }
-
-  /** The name of a property that probably stands for {@code datatype}, if that one is missing. */
-  private static Optional<String> misspeltDataType(ObjectNode properties) {
-    if (properties.has(BucketProperties.DATA_TYPE)) return Optional.empty();
-    return properties.properties().stream()
-        .filter(each -> resemblesDataType(each.getKey(), each.getValue().asText()))
-        .map(Map.Entry::getKey)
-        .findFirst();
-  }
-
-  private static boolean resemblesDataType(String name, String value) {
-    return new IneffectiveProperty(name).nearest().equals(Optional.of(BucketProperties.DATA_TYPE))
-        || DataType.parse(value).filter(DataType::isForKeys).isPresent();
   }
 
   private static NodeResponse showOrChange(NodeSession session, ParsedArguments parsed)

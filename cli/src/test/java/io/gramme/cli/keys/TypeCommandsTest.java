@@ -49,7 +49,7 @@ class TypeCommandsTest {
             + " | {\"props\":{\"w\":\"quorum\"}}",
         "props b precommit=[] | PUT h1:8098/types/default/buckets/b/props"
             + " | {\"props\":{\"precommit\":[]}}",
-        "types create s data_type=set --force | POST h1:8098/types/s"
+        "types create s data_type=set | POST h1:8098/types/s"
             + " | {\"props\":{\"data_type\":\"set\"}}",
         "types create s datatype=set type=cart | POST h1:8098/types/s"
             + " | {\"props\":{\"datatype\":\"set\",\"type\":\"cart\"}}"
@@ -87,14 +87,12 @@ class TypeCommandsTest {
   @Test
   void printsTheWarningsOfTheNode() {
     runner.nodes.respond(
-        "PUT " + PROPS,
-        CommandRunner.response(204, "", "x-gramme-warning", "a has no effect | b has no effect"));
+        "PUT " + PROPS, CommandRunner.response(204, "", "x-gramme-warning", "a ends | b ends"));
     assertThat(runner.run("props", "b", "a=1", "b=2")).isZero();
     assertThat(runner.out()).isEqualTo("Changed, but see the warnings.\n");
-    assertThat(runner.err()).isEqualTo("Warning: a has no effect.\nWarning: b has no effect.\n");
+    assertThat(runner.err()).isEqualTo("Warning: a ends.\nWarning: b ends.\n");
     assertThat(runner.run("props", "b", "a=1", "b=2", "--json")).isZero();
-    assertThat(runner.out())
-        .contains("\"warnings\" : [ \"a has no effect\", \"b has no effect\" ]");
+    assertThat(runner.out()).contains("\"warnings\" : [ \"a ends\", \"b ends\" ]");
   }
 
   @Test
@@ -104,14 +102,6 @@ class TypeCommandsTest {
         CommandRunner.response(400, "{\"r\":\"x\",\"error\":\"r accepts 0 to 3\"}"));
     assertThat(runner.run("props", "b", "r=9")).isEqualTo(2);
     assertThat(runner.err()).isEqualTo("r accepts 0 to 3\n");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"data_type, set", "dataType, sets", "datatyp, map", "type, counter", "kind, hll"})
-  void doesNotCreateATypeWithAMisspeltDataType(String name, String value) {
-    assertThat(runner.run("types", "create", "carts", "n_val=3", name + "=" + value)).isEqualTo(1);
-    assertThat(runner.err()).contains(name + " has no effect", "is datatype", "--force");
-    assertThat(runner.nodes.requests()).isEmpty();
   }
 
   @Test

@@ -12,8 +12,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A property that a client sets and that the store only keeps: a misspelt name, a name of the
- * client's own, or a feature of Riak that Gramme lacks.
+ * A property that the store can only keep: a misspelt name, a name of the client's own, or a
+ * feature of Riak that Gramme lacks.
  *
  * <p>Riak's clients send back the documents that they have read. A value that asks for no effect,
  * such as an empty list of hooks, is therefore not ineffective.
@@ -22,9 +22,6 @@ import java.util.TreeMap;
  * @param isOverruled whether the property has an effect only in types that are not consistent
  */
 public record IneffectiveProperty(String name, boolean isOverruled) {
-
-  /** A part of each {@link #sentence}. */
-  public static final String NO_EFFECT = " has no effect";
 
   /** The value that removes such a property. */
   static final String EMPTY = "";
@@ -148,8 +145,13 @@ public record IneffectiveProperty(String name, boolean isOverruled) {
     };
   }
 
+  /** Whether a client can rely on its effect. The others only tune Riak's vector clocks. */
+  public boolean canMislead() {
+    return !NO_PRUNING.equals(REASONS.get(name)) && !name.equals("dvv_enabled");
+  }
+
   /** The real property that the client probably meant; empty if no name is similar. */
-  public Optional<String> nearest() {
+  Optional<String> nearest() {
     return isOverruled || REASONS.containsKey(name)
         ? Optional.empty()
         : PropertyNames.nearest(name);
@@ -157,7 +159,7 @@ public record IneffectiveProperty(String name, boolean isOverruled) {
 
   /** One line that names the property, and the nearest real one or the reason. */
   public String sentence() {
-    String subject = new Excerpt(name) + NO_EFFECT;
+    String subject = new Excerpt(name) + " has no effect";
     if (isOverruled) return subject + ": " + OVERRULED;
     if (REASONS.containsKey(name)) return subject + ": " + REASONS.get(name);
     return nearest()

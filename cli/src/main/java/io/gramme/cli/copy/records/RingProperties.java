@@ -11,7 +11,6 @@ import io.gramme.cli.session.ObjectResponse;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.buckets.BucketProperties;
-import io.gramme.cluster.buckets.IneffectiveProperty;
 import io.gramme.cluster.buckets.PropertyComparison;
 import io.gramme.cluster.buckets.PropertyComparison.Side;
 import io.gramme.core.codec.PercentCode;
@@ -131,12 +130,12 @@ public record RingProperties(
     return PercentCode.encode(name).replace(".", "%2E");
   }
 
-  /** Prints each warning once. A copy also carries the properties without effect, on purpose. */
+  /** Prints each warning once. */
   private NodeResponse send(ObjectRequest request) {
     try {
       ObjectResponse response = session.exchange(request);
       for (String warning : response.warnings())
-        if (!warning.contains(IneffectiveProperty.NO_EFFECT) && shownWarnings.add(warning)) {
+        if (shownWarnings.add(warning)) {
           session.console().endProgress();
           session.console().errorLine("Warning: " + warning + ".");
         }
