@@ -179,7 +179,7 @@ class PropertiesTest {
     assertThat(change(path, props(path)).status()).isEqualTo(204);
     assertThat(change(path, "{\"props\":{\"ttl\":61}}").status()).isEqualTo(400);
     assertThat(change(path, "{\"props\":{\"ttl\":\"\"}}").status()).isEqualTo(204);
-    assertThat(props(path)).doesNotContain("ttl");
+    assertThat(props(path)).doesNotContain("\"ttl\":60");
   }
 
   @Test

@@ -249,11 +249,11 @@ final class Corners {
                 .status())
         .isEqualTo(204);
     ObjectPath path = ObjectPath.plain("fields", "many");
-    for (int sibling = 0; sibling < 8; sibling++) put(path, terms(100)).complete(node);
+    for (int sibling = 0; sibling < 8; sibling++) put(path, terms(80)).complete(node);
     return List.of(
         put(path, value(1)),
-        put(ObjectPath.plain("fields", letters(KEY_BYTES)), terms(30)),
-        get("/buckets/fields/index/0_bin/a/z?values=true"));
+        put(ObjectPath.plain("fields", letters(KEY_BYTES)), terms(30)).expecting("exceeds a limit"),
+        get("/buckets/fields/index/0_bin/a/z?values=true").expecting("exceeds its limits"));
   }
 
   private Content.Builder terms(int bytes) {

@@ -1,8 +1,11 @@
 package io.gramme.node;
 
+import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.cluster.liveness.Lateness;
 import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.core.causality.HybridClock;
+import io.gramme.core.index.FieldIndexes;
+import io.gramme.core.model.Bucket;
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.vnode.Voters;
 import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
@@ -45,6 +48,16 @@ record NodeConsensusHost(
     return view.ring()
         .filter(ring -> view.membershipStatus().mayServe() && partition < ring.partitions())
         .map(ring -> ReplicaSet.of(ring, partition, n));
+  }
+
+  /** A node of 0.6.0 could not read the refusal. */
+  @Override
+  public FieldIndexes limitingIndexes(Bucket bucket) {
+    return view.catalog()
+        .filter(any -> view.writesFormat6())
+        .flatMap(catalog -> catalog.of(bucket))
+        .map(BucketProperties::indexes)
+        .orElse(FieldIndexes.NONE);
   }
 
   @Override

@@ -3,6 +3,8 @@ package io.gramme.simulation;
 import io.gramme.cluster.liveness.Lateness;
 import io.gramme.cluster.liveness.Lateness.Work;
 import io.gramme.core.causality.HybridClock;
+import io.gramme.core.index.FieldIndexes;
+import io.gramme.core.model.Bucket;
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import io.gramme.request.consensus.ChangeKinds;
@@ -151,6 +153,11 @@ final class Requests implements ConsensusHost, RequestActors<Requests.Actor> {
     return process.machine.isParticipant()
         ? Optional.of(ReplicaSet.of(process.machine.ring(), partition, n))
         : Optional.empty();
+  }
+
+  @Override
+  public FieldIndexes limitingIndexes(Bucket bucket) {
+    return FieldIndexes.NONE;
   }
 
   @Override

@@ -46,7 +46,7 @@ final class Searches {
     NodeSearch begun =
         NodeSearch.begin(
             declaring(search), replica::store, new CommandGuard(process.node, fences()), verified);
-    Runnable finish = () -> begun.finish(replies -> replies.forEach(search.replyTo()::tell));
+    Runnable finish = () -> begun.finish(true, replies -> replies.forEach(search.replyTo()::tell));
     if (isSlow) hold(finish);
     else world.stalls.stepOfVnode(process, finish);
   }

@@ -3,11 +3,14 @@ package io.gramme.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gramme.cli.session.ObjectRequest;
+import io.gramme.cli.session.ObjectResponse;
 import io.gramme.client.BucketName;
 import io.gramme.client.Codec;
 import io.gramme.client.GrammeClient;
 import io.gramme.client.Name;
 import io.gramme.client.Query;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +35,8 @@ class FieldQueriesTest {
       4.0,1e3,,0,Sep 3 1998,
       5.0,,bob,,Oct 4 1998,
       """;
+
+  private static final String TOO_LONG = "{'a':'" + "x".repeat(1_025) + "'}";
 
   @TempDir private static Path folder;
   private static LocalRing ring;
@@ -116,6 +121,44 @@ class FieldQueriesTest {
         .singleElement()
         .asString()
         .contains(warning);
+  }
+
+  @Test
+  void failsAndNamesTheKeyWhileAValueExceedsTheIndex() throws Exception {
+    ring.change(LocalRing.json("PUT", "/buckets/notes/keys/short", "{'a':'x','b':1}"));
+    ring.change(LocalRing.json("PUT", "/buckets/notes/keys/long", TOO_LONG));
+    CommandRun added = CommandRun.at(ring.address(), "", "index", "add", "notes", "a_bin", "/a");
+    assertThat(added.toString()).contains("exceed the limits of a_bin");
+    CommandRun.at(ring.address(), "", "index", "add", "notes", "b_int", "/b");
+
+    ObjectResponse failed = ring.get("/buckets/notes/index/a_bin/x?r=1");
+    assertThat(failed.status()).isEqualTo(400);
+    assertThat(failed.text()).contains("the key long exceeds");
+    assertThat(ring.get("/buckets/notes/index/b_int/1?r=1").text()).contains("short");
+
+    ring.change(ObjectRequest.of("DELETE", "/buckets/notes/keys/long"));
+    assertThat(ring.get("/buckets/notes/index/a_bin/x?r=1").text()).contains("short");
+  }
+
+  @Test
+  void storesNoValueThatExceedsAnIndex() throws Exception {
+    ring.createType("exact", "'gramme_consistent':true,'gramme_indexes':{'a_bin':'/a'}");
+    String bucket = "/types/exact/buckets/b";
+    ObjectRequest first = LocalRing.json("PUT", bucket + "/keys/k", "{'a':'x'}");
+    LocalRing.until(() -> ring.send(first).isDone());
+    ObjectRequest patch =
+        ObjectRequest.of("PATCH", bucket + "/keys/k")
+            .with("Content-Type", "application/merge-patch+json")
+            .with(TOO_LONG.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+    String batch = "{'write':[{'key':'k','value':" + TOO_LONG + "}]}";
+    for (ObjectRequest each :
+        List.of(
+            LocalRing.json("PUT", bucket + "/keys/k", TOO_LONG),
+            LocalRing.json("POST", bucket + "/keys", TOO_LONG),
+            LocalRing.json("POST", bucket + "/batch", batch),
+            patch))
+      assertThat(ring.send(each).text()).contains("exceeds a limit of the declared index a_bin");
+    assertThat(ring.get(bucket + "/keys/k").text()).isEqualTo("{\"a\":\"x\"}");
   }
 
   @Test

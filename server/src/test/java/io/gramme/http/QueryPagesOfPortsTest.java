@@ -127,7 +127,7 @@ class QueryPagesOfPortsTest {
   void returnsErrorInPlaceOfResultsWhenAnyPageFails() {
     assertFails(TIMED_OUT, 503, "request timed out", "timeout");
     assertFails(INSUFFICIENT, 503, INSUFFICIENT.text(), INSUFFICIENT.text());
-    assertFails(new Queries.TooCostly("too costly"), 400, "too costly", "too costly");
+    assertFails(new Queries.Unanswerable("too costly"), 400, "too costly", "too costly");
   }
 
   private static void assertFails(Outcome failure, int status, String sentence, String error) {

@@ -59,8 +59,10 @@ class IndexQueriesTest {
     assertThat(people("age_int/7")).isEqualTo("{'keys':['ann','cat']}");
     assertThat(people("AGE_INT/-10/030")).isEqualTo("{'keys':['bob','ann','cat','ann']}");
     assertThat(query("index:'City_bin' key:'Rome'")).containsExactly("ann", "bob");
-    for (String none : List.of("age_int/30/7", "unused_bin/x", "city_bin/rome"))
+    for (String none : List.of("unused_bin/x", "city_bin/rome"))
       assertThat(people(none)).as(none).isEqualTo("{'keys':[]}");
+    assertThat(error("index:'age_int' qtype:RANGE range_min:'30' range_max:'7'"))
+        .contains("the lower end comes first");
   }
 
   @Test
@@ -79,8 +81,9 @@ class IndexQueriesTest {
   void returnsAllKeysForBucketIndexAndIgnoresItsTerm() throws Exception {
     for (String all : List.of("$bucket/_", "%24bucket/z/a?return_terms=true", "$bucket"))
       assertThat(people(all)).as(all).isEqualTo("{'keys':['ann','bob','cat']}");
-    assertThat(query("index:'$bucket' key:'' return_body:true cover_context:'x'"))
-        .containsExactly("ann", "bob", "cat");
+    assertThat(query("index:'$bucket' key:''")).containsExactly("ann", "bob", "cat");
+    assertThat(error("index:'$bucket' key:'' return_body:true")).contains("not supported");
+    assertThat(error("index:'$bucket' key:'' cover_context:'x'")).contains("not supported");
   }
 
   @Test

@@ -54,6 +54,8 @@ public final class ObjectResource {
     Optional<String> problem = KeyRules.keyProblem(name.bytes());
     if (problem.isPresent()) return DeferredResponse.now(Response.text(400, problem.get() + "\n"));
     Key key = new Key(path.toBucket(), name.bytes());
+    Optional<DeferredResponse> excess = excess(request, key, properties);
+    if (excess.isPresent()) return excess.get();
     Trace trace = Explanation.traceOf(request);
     Parameters parameters = new Parameters(request, properties.replicas(), limits, trace);
     UpdateHeaders ofRead = new UpdateHeaders(properties);
@@ -116,12 +118,25 @@ public final class ObjectResource {
     Parameters parameters = new Parameters(request, properties.replicas(), limits, trace);
     Blob name = KeyRules.newName();
     Key key = new Key(path.toBucket(), name);
+    Optional<DeferredResponse> excess = excess(request, key, properties);
+    if (excess.isPresent()) return excess.get();
     UnaryOperator<Response> toResponse = stored -> created(stored, path.of(name.text()));
     DeferredResponse deferred =
         properties.isConsistent()
             ? new ConsistentObject(store, limits, request, path, key, parameters).store(toResponse)
             : store(request, path, key, parameters, toResponse);
     return trace.isOn() ? explained(deferred, request, trace) : deferred;
+  }
+
+  /** 413 for a write whose value exceeds the limits of a declared index. */
+  private static Optional<DeferredResponse> excess(
+      Request request, Key key, BucketProperties properties) {
+    if (!request.method().equals("PUT") && !request.method().equals("POST"))
+      return Optional.empty();
+    return properties
+        .indexes()
+        .excessIn(key, request.body())
+        .map(it -> DeferredResponse.now(Response.text(413, it + "\n")));
   }
 
   /** The response to a write with a new key: 201 instead of 204. */

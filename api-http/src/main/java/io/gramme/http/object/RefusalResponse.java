@@ -63,8 +63,9 @@ public record RefusalResponse(Refusal refusal) {
     if (refusal instanceof Refusal.TooManySiblings || refusal instanceof Refusal.WrongDataType)
       return 409;
     if (refusal instanceof Refusal.ContextOutdated) return 412;
-    if (refusal instanceof Refusal.ObjectTooLarge || refusal instanceof Refusal.StateTooLarge)
-      return 413;
+    if (refusal instanceof Refusal.ObjectTooLarge
+        || refusal instanceof Refusal.StateTooLarge
+        || refusal instanceof Refusal.ExceedsIndex) return 413;
     return 503;
   }
 }

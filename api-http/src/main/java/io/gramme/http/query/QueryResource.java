@@ -146,8 +146,8 @@ public final class QueryResource {
       return DeferredResponse.now(new RefusalResponse(refused.why()).response());
     if (first instanceof Queries.Insufficient insufficient)
       return DeferredResponse.now(Response.unavailable(insufficient.reason(), insufficient.text()));
-    if (first instanceof Queries.TooCostly costly)
-      return DeferredResponse.now(Response.text(400, costly.text() + "\n"));
+    if (first instanceof Queries.Unanswerable it)
+      return DeferredResponse.now(Response.text(400, it.text() + "\n"));
     return then.apply((Queries.Page) first);
   }
 }

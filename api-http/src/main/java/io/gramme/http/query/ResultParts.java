@@ -69,7 +69,7 @@ final class ResultParts implements DeferredResponse.ChunkSource {
     if (outcome instanceof Queries.Refused refused)
       return error(new RefusalText(refused.why()).inStream());
     if (outcome instanceof Queries.Insufficient insufficient) return error(insufficient.text());
-    if (outcome instanceof Queries.TooCostly costly) return error(costly.text());
+    if (outcome instanceof Queries.Unanswerable it) return error(it.text());
     Page page = (Page) outcome;
     List<Object> documents = new ArrayList<>();
     if (!page.entries().isEmpty()) documents.add(Map.of(form.name(), form.shown(page.entries())));

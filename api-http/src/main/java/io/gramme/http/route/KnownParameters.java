@@ -134,7 +134,8 @@ record KnownParameters(Set<String> names) {
         return Optional.of("the parameter " + new Excerpt(name) + " has two values; send one");
       if (isData && SWITCHES.contains(name) && text.equals("false")) continue;
       // The Java client sends both for a read of at least a majority, and the first gives that.
-      if (name.equals("quorum") && names.contains("r") && request.query().has("r", "quorum")) continue;
+      if (name.equals("quorum") && names.contains("r") && request.query().has("r", "quorum"))
+        continue;
       if (!names.contains(name))
         return Optional.of(KnownHeaders.sentence(new UnknownPart("parameter", name, names)));
       if (isData && WORDS.containsKey(name) && !WORDS.get(name).contains(text))

@@ -84,7 +84,9 @@ public final class KeyWrites {
     return new KeyChange(call.services().store(), key, own, options.reading(), options.writing());
   }
 
-  private CompletionStage<Reply> store(Value value) {
+  private CompletionStage<Reply> store(Value value) throws RejectedException {
+    Optional<String> excess = properties.indexes().excessIn(change.key(), value.data());
+    if (excess.isPresent()) throw new RejectedException(excess.get());
     if (properties.isConsistent()) return consistent().put(value).thenApply(this::replyAfterVote);
     return hasCondition() ? writeIf(value) : change.put(value).thenApply(this::reply);
   }

@@ -47,7 +47,7 @@ record ResultFrames(ClientQuery query, QueryPages pages) {
       return new ErrorText(refused.why()).reply().now();
     if (outcome instanceof Queries.Insufficient insufficient)
       return Reply.error(insufficient.text(), RequestOutcome.UNAVAILABLE).now();
-    if (outcome instanceof Queries.TooCostly costly) return Reply.refused(costly.text()).now();
+    if (outcome instanceof Queries.Unanswerable it) return Reply.refused(it.text()).now();
     Page page = (Page) outcome;
     if (page.entries().isEmpty()) return done();
     return Reply.part(message(page.entries()), page.isEnd() ? this::done : this::stream).now();

@@ -61,6 +61,7 @@ public final class Failures {
       return Reply.refused(
           Reason.LIMIT,
           "a value, and the reply of a write, have at most " + it.limitBytes() + " bytes");
+    if (why instanceof Refusal.ExceedsIndex it) return Reply.refused(Reason.LIMIT, it.sentence());
     if (why instanceof Refusal.FailedOnDisk)
       return unknown("the disk of a replica is full or fails; read the key before you retry");
     return why.mayBeApplied() ? OUTCOME_UNKNOWN : ofRead(why);

@@ -172,7 +172,7 @@ public final class Scan {
     if (outcome instanceof Queries.Refused it) return now(Optional.of(Failures.ofRead(it.why())));
     if (outcome instanceof Queries.Insufficient it)
       return now(Optional.of(Failures.tryAgain(it.text())));
-    if (outcome instanceof Queries.TooCostly it) return now(Optional.of(Reply.error(it.text())));
+    if (outcome instanceof Queries.Unanswerable it) return now(Optional.of(Reply.error(it.text())));
     return visitor.visit(((Queries.Page) outcome).entries().stream().map(TermEntry::key).toList());
   }
 

@@ -81,6 +81,7 @@ public record RefusalText(Refusal refusal) {
           + tooLarge.limitBytes()
           + " bytes, and 384 KiB more with their metadata; read them, merge them, and write the"
           + " result with its X-Riak-Vclock";
+    if (refusal instanceof Refusal.ExceedsIndex it) return it.sentence();
     if (refusal instanceof Refusal.WrongDataType)
       return "the key contains another datatype, or a value, that its bucket type does not have;"
           + " to put a value under the key of an old counter, or the reverse, delete the key first";

@@ -135,7 +135,7 @@ public final class QueryPages {
     if (outcome instanceof Queries.Refused refused) return new WholeList.Refused(refused.why());
     if (outcome instanceof Queries.Insufficient insufficient)
       return new WholeList.Incomplete(insufficient.reason(), insufficient.text());
-    if (outcome instanceof Queries.TooCostly costly) return new WholeList.Invalid(costly.text());
+    if (outcome instanceof Queries.Unanswerable it) return new WholeList.Invalid(it.text());
     Page read = (Page) outcome;
     return WholeList.Added.to(document, read.entries(), query::sizeOf, read.isEnd());
   }

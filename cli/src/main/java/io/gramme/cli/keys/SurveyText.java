@@ -26,6 +26,10 @@ public record SurveyText(FieldSurvey survey) {
 
   /** A warning if the index does not fit its field. */
   public Optional<String> warning() {
+    if (survey.exceedsLimits())
+      return Optional.of(
+          "Warning: some values exceed the limits of %s. Its queries fail, and name such a key."
+              .formatted(name()));
     if (survey.missesDecimals())
       return Optional.of(
           "Warning: the field has decimal numbers, which %s %s. Declare %s_num for it."

@@ -5,6 +5,8 @@ import io.gramme.core.codec.ByteReader;
 import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.Blob;
+import io.gramme.core.model.Excerpt;
+import io.gramme.core.model.Key;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -87,6 +89,19 @@ public record FieldIndexes(SortedMap<IndexName, JsonPointer> fields) {
   public FieldIndexes only(IndexName index) {
     JsonPointer field = fields.get(index);
     return field == null ? NONE : new FieldIndexes(new TreeMap<>(Map.of(index, field)));
+  }
+
+  /** The sentence for a value that exceeds the limits of an index, whose queries would miss it. */
+  public Optional<String> excessIn(Key key, Blob value) {
+    if (isEmpty()) return Optional.empty();
+    FieldTerms terms = new FieldTerms(key, this);
+    terms.forEach(value, any -> {});
+    return terms.excess().entrySet().stream()
+        .findFirst()
+        .map(
+            it ->
+                "the value exceeds a limit of the declared index %s: %s"
+                    .formatted(new Excerpt(it.getKey().bytes().text()), it.getValue().text()));
   }
 
   /** The declarations as the value of their property. */

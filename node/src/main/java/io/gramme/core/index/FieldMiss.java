@@ -2,7 +2,8 @@ package io.gramme.core.index;
 
 /** The reason why a value lacks a term in a declared index. */
 public enum FieldMiss {
-  NO_JSON("no JSON, or deeper than " + FieldReader.MAX_DEPTH + " levels"),
+  NO_JSON("no JSON"),
+  TOO_DEEP("deeper than " + FieldReader.MAX_DEPTH + " levels"),
   NO_FIELD("the field is missing, null, an object or an empty array"),
   DECIMAL("a decimal number, and no plain integer"),
   NO_NUMBER("no number"),
@@ -24,6 +25,11 @@ public enum FieldMiss {
 
   FieldMiss(String text) {
     this.text = text;
+  }
+
+  /** Whether the value has a term by the rules of its index, and only a limit omits it. */
+  public boolean isLimit() {
+    return this == TOO_DEEP || this == OUT_OF_RANGE || this == TOO_LONG || this == TOO_MANY;
   }
 
   /** The reason, for operators. */

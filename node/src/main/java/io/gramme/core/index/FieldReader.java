@@ -5,7 +5,9 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.google.common.base.Utf8;
+import com.google.common.collect.Maps;
 import io.gramme.core.model.Blob;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -46,9 +48,12 @@ final class FieldReader {
    * The terms of a value.
    *
    * @param miss the first reason for a lacking term in any index. A missing field is none
+   * @param excess the indexes whose limits the value exceeds
    */
-  record Found(List<IndexTerm> terms, Optional<FieldMiss> miss) {
-    private static final Found NO_JSON = new Found(List.of(), Optional.of(FieldMiss.NO_JSON));
+  record Found(List<IndexTerm> terms, Optional<FieldMiss> miss, Map<IndexName, FieldMiss> excess) {
+
+    private static final Found NO_JSON =
+        new Found(List.of(), Optional.of(FieldMiss.NO_JSON), Map.of());
   }
 
   /** A text, number or boolean. Unlike the string "2.0", the decimal 2.0 is an integer. */
@@ -60,6 +65,7 @@ final class FieldReader {
   private final JsonParser parser;
   private final List<IndexTerm> terms = new ArrayList<>();
   private final Map<IndexName, Set<Element>> elements = new HashMap<>();
+  private final Map<IndexName, FieldMiss> excess = new HashMap<>();
   private Optional<FieldMiss> miss = Optional.empty();
 
   private FieldReader(JsonParser parser) {
@@ -76,7 +82,14 @@ final class FieldReader {
       if (parser.nextToken() == null) return Found.NO_JSON;
       FieldReader reader = new FieldReader(parser);
       reader.value(searches);
-      return parser.nextToken() == null ? new Found(reader.terms, reader.miss) : Found.NO_JSON;
+      return parser.nextToken() == null
+          ? new Found(reader.terms, reader.miss, reader.excess)
+          : Found.NO_JSON;
+    } catch (StreamConstraintsException tooDeep) {
+      return new Found(
+          List.of(),
+          Optional.of(FieldMiss.TOO_DEEP),
+          Maps.toMap(declared.fields().keySet(), any -> FieldMiss.TOO_DEEP));
     } catch (IOException invalid) {
       return Found.NO_JSON;
     }
@@ -115,25 +128,26 @@ final class FieldReader {
 
   private void add(IndexName index) throws IOException {
     Set<Element> seen = elements.computeIfAbsent(index, first -> new HashSet<>());
-    if (seen.size() > MAX_TERMS || !fits(parser.getTextLength())) return;
+    if (seen.size() > MAX_TERMS || !fits(index, parser.getTextLength())) return;
     Element element = new Element(parser.getText(), parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT));
-    if (!seen.add(element) || !holds(seen.size() <= MAX_TERMS, FieldMiss.TOO_MANY)) return;
+    if (!seen.add(element) || !holds(index, seen.size() <= MAX_TERMS, FieldMiss.TOO_MANY)) return;
     Optional<Term> term = termOf(index, element);
     if (term.isPresent()) terms.add(new IndexTerm(index, term.get()));
-    else if (miss.isEmpty()) miss = Optional.of(missOfNumber(index, element.text()));
+    else if (index.hasNumbers()) onMiss(index, missOfNumber(index, element.text()));
   }
 
   private Optional<Term> termOf(IndexName index, Element element) {
     if (element.isDecimal() && index.kind() == IndexName.Kind.INTEGER)
-      return integer(element.text())
+      return integer(index, element.text())
           .map(Blob::utf8)
-          .filter(it -> fits(it.size()))
+          .filter(it -> fits(index, it.size()))
           .flatMap(index::term);
     Blob bytes = Blob.utf8(element.text());
-    if (!fits(bytes.size()) || !holds(bytes.text().equals(element.text()), FieldMiss.BROKEN_TEXT))
+    if (!fits(index, bytes.size())
+        || !holds(index, bytes.text().equals(element.text()), FieldMiss.BROKEN_TEXT))
       return Optional.empty();
     // A text can grow when it is folded.
-    return index.term(bytes).filter(it -> index.hasNumbers() || fits(it.bytes().size()));
+    return index.term(bytes).filter(it -> index.hasNumbers() || fits(index, it.bytes().size()));
   }
 
   private static FieldMiss missOfNumber(IndexName index, String text) {
@@ -142,18 +156,23 @@ final class FieldReader {
   }
 
   /** The digits of a number such as 2.0 or 1e3. Their count is checked before they are written. */
-  private Optional<String> integer(String number) {
+  private Optional<String> integer(IndexName index, String number) {
     return SortableDecimal.valueOf(number)
-        .filter(it -> it.scale() <= 0 && fits((long) it.precision() - it.scale()))
+        .filter(it -> it.scale() <= 0 && fits(index, (long) it.precision() - it.scale()))
         .map(BigDecimal::toPlainString);
   }
 
-  private boolean fits(long bytes) {
-    return holds(bytes <= MAX_TERM_BYTES, FieldMiss.TOO_LONG);
+  private boolean fits(IndexName index, long bytes) {
+    return holds(index, bytes <= MAX_TERM_BYTES, FieldMiss.TOO_LONG);
   }
 
-  private boolean holds(boolean condition, FieldMiss otherwise) {
-    if (!condition && miss.isEmpty()) miss = Optional.of(otherwise);
+  private boolean holds(IndexName index, boolean condition, FieldMiss otherwise) {
+    if (!condition) onMiss(index, otherwise);
     return condition;
+  }
+
+  private void onMiss(IndexName index, FieldMiss why) {
+    if (miss.isEmpty()) miss = Optional.of(why);
+    if (why.isLimit()) excess.putIfAbsent(index, why);
   }
 }

@@ -30,6 +30,7 @@ public final class FieldSurvey {
   private long dates;
   private long words;
   private boolean hasFraction;
+  private boolean exceedsLimits;
 
   /**
    * @param field a valid JSON Pointer
@@ -45,6 +46,7 @@ public final class FieldSurvey {
     FieldTerms reader = new FieldTerms(key, declared);
     reader.forEach(value, terms::add);
     values++;
+    exceedsLimits |= !reader.excess().isEmpty();
     if (terms.isEmpty()) {
       withoutTerm.merge(reader.miss().orElse(FieldMiss.NO_FIELD), 1L, Long::sum);
       return;
@@ -86,6 +88,11 @@ public final class FieldSurvey {
   /** The number of values that have terms for only some of their elements, by reason. */
   public Map<FieldMiss, Long> withSomeTerms() {
     return Collections.unmodifiableMap(withSomeTerms);
+  }
+
+  /** Whether a value exceeds the limits of the index. */
+  public boolean exceedsLimits() {
+    return exceedsLimits;
   }
 
   /** Whether the field has decimal numbers, which this kind of index omits or sorts as texts. */

@@ -7,11 +7,13 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Collects the terms that the siblings of one key have in declared indexes. No write is rejected
- * for them, so limits for each index bound the batch of the record.
+ * Collects the terms that the siblings of one key have in declared indexes. A replica must store
+ * each record, so limits for each index bound its batch.
  */
 final class FieldTerms {
 
@@ -33,6 +35,7 @@ final class FieldTerms {
    */
   private final Set<IndexName> full = new HashSet<>();
 
+  private final SortedMap<IndexName, FieldMiss> excess = new TreeMap<>();
   private Optional<FieldMiss> miss = Optional.empty();
 
   FieldTerms(Key key, FieldIndexes declared) {
@@ -45,10 +48,16 @@ final class FieldTerms {
     if (full.size() == declared.fields().size()) return;
     FieldReader.Found found = FieldReader.read(value, declared);
     if (miss.isEmpty()) miss = found.miss();
+    found.excess().forEach(excess::putIfAbsent);
     for (IndexTerm term : found.terms()) {
       if (!full.contains(term.index()) && admits(term)) action.accept(term);
-      else full.add(term.index());
+      else if (full.add(term.index())) excess.putIfAbsent(term.index(), FieldMiss.TOO_MANY);
     }
+  }
+
+  /** The indexes whose limits the siblings so far exceed. */
+  SortedMap<IndexName, FieldMiss> excess() {
+    return excess;
   }
 
   /** A reason why a sibling so far lacks a term. A missing field is none. */

@@ -2,6 +2,7 @@ package io.gramme.core.index;
 
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Excerpt;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -53,6 +54,13 @@ public record IndexName(Blob bytes) implements Comparable<IndexName> {
 
   public static final IndexName KEY = of("$key");
   public static final IndexName BUCKET = of("$bucket");
+
+  /**
+   * The keys that exceed the limits of a declared index, with the name of that index as their term.
+   * This name needs a declaration and is no UTF-8, so no client can use it.
+   */
+  public static final IndexName EXCESS =
+      new IndexName(Blob.wrap("\u00ff_text".getBytes(StandardCharsets.ISO_8859_1)));
 
   public IndexName {
     if (Kind.of(bytes.bytes()).isEmpty() || !lowerCase(bytes).equals(bytes))

@@ -66,6 +66,8 @@ public final class RecordTerms {
       Consumer<IndexTerm> add = term -> terms.merge(term, expiry, RecordTerms::later);
       forEach(value, add);
       fields.forEach(value.data(), add);
+      for (IndexName index : fields.excess().keySet())
+        add.accept(new IndexTerm(IndexName.EXCESS, new Term(index.bytes())));
     }
     if (fields.miss().isPresent()) onMiss.run();
     return terms;

@@ -6,6 +6,7 @@ import io.gramme.core.causality.Siblings;
 import io.gramme.core.index.IndexName;
 import io.gramme.core.index.IndexPage;
 import io.gramme.core.index.IndexScan;
+import io.gramme.core.index.Query;
 import io.gramme.core.index.Term;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.index.TermRange;
@@ -110,6 +111,25 @@ public final class IndexPageReader {
           return true;
         });
     return new NodePage(reader.page(), partitions);
+  }
+
+  /**
+   * A key of some partitions that exceeds the limits of the query's declared index. Throws the
+   * exceptions of the store.
+   */
+  static Optional<Blob> firstExcess(
+      NodeTerms terms, IntPredicate isAsked, Query query, long nowMillis) {
+    if (query.declared().isEmpty()) return Optional.empty();
+    List<Blob> found = new ArrayList<>(1);
+    terms.forEach(
+        query.bucket(),
+        TermRange.exactly(IndexName.EXCESS, new Term(query.range().index().bytes())),
+        TermEntry.START,
+        (entry, partition, value) -> {
+          if (isAsked.test(partition) && !value.hasExpired(nowMillis)) found.add(entry.key());
+          return found.isEmpty();
+        });
+    return found.stream().findFirst();
   }
 
   private IndexPage page() {

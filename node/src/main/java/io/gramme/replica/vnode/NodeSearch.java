@@ -1,8 +1,10 @@
 package io.gramme.replica.vnode;
 
 import io.gramme.core.index.TermEntry;
+import io.gramme.core.model.Blob;
 import io.gramme.core.model.Partitions;
 import io.gramme.platform.stats.Metric;
+import io.gramme.replica.vnode.protocol.QueryProtocol.LimitExceeded;
 import io.gramme.replica.vnode.protocol.QueryProtocol.SearchPartitions;
 import io.gramme.replica.vnode.protocol.QueryProtocol.Target;
 import io.gramme.replica.vnode.protocol.QueryProtocol.TermSearch;
@@ -95,11 +97,18 @@ public final class NodeSearch {
     if (passes(it)) admitted.add(it);
   }
 
-  /** Scans, and passes on the responses to all targets once their entries are synced. */
-  public void finish(Consumer<List<Reply>> respond) {
+  /**
+   * Scans, and passes on the responses to all targets once their entries are synced.
+   *
+   * @param writesFormat6 whether the sender can read {@link LimitExceeded}
+   */
+  public void finish(boolean writesFormat6, Consumer<List<Reply>> respond) {
     terms
         .reads()
-        .read(this::scanned, respond, why -> respond.accept(refusedInstead(Reason.of(why))));
+        .read(
+            () -> scanned(writesFormat6),
+            respond,
+            why -> respond.accept(refusedInstead(Reason.of(why))));
   }
 
   private List<Reply> refusedInstead(Reason why) {
@@ -108,9 +117,9 @@ public final class NodeSearch {
     return replies;
   }
 
-  private List<Reply> scanned() {
+  private List<Reply> scanned(boolean writesFormat6) {
     try {
-      if (!admitted.isEmpty()) scan();
+      if (!admitted.isEmpty()) scan(writesFormat6);
     } catch (StoreDamagedException e) {
       LOG.error(
           "A secondary index is damaged: {}. The node builds its indexes again", e.getMessage());
@@ -122,9 +131,18 @@ public final class NodeSearch {
     return replies;
   }
 
-  private void scan() {
+  private void scan(boolean writesFormat6) {
     Map<Integer, Target> asked = new HashMap<>(2 * admitted.size());
     for (Admitted it : admitted) asked.put(it.target().partition(), it.target());
+    Optional<Blob> excess =
+        writesFormat6
+            ? IndexPageReader.firstExcess(
+                terms, asked::containsKey, search.search().query(), node.nowMillis())
+            : Optional.empty();
+    if (excess.isPresent()) {
+      refuseExcess(excess.get());
+      return;
+    }
     TermSearch limits =
         search.isShared() ? search.search() : search.search().times(admitted.size());
     IndexPageReader.NodePage found =
@@ -180,6 +198,16 @@ public final class NodeSearch {
     if (!verified.isVerified(partition) || verified.lossCount(partition) != it.losses())
       return Optional.of(Reason.UNVERIFIED);
     return isComplete ? Optional.empty() : Optional.of(Reason.INDEXES_INCOMPLETE);
+  }
+
+  private void refuseExcess(Blob key) {
+    Set<Long> answered = new HashSet<>(refused);
+    Blob named = key;
+    for (Admitted it : admitted) {
+      if (!answered.add(it.target().request())) continue;
+      replies.add(new LimitExceeded(it.target().request(), node.id(), named));
+      named = Blob.EMPTY;
+    }
   }
 
   private void refuseAll(Reason why) {

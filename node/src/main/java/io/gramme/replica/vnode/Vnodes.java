@@ -139,7 +139,9 @@ public final class Vnodes extends AbstractBehavior<Input> {
     Runnable scan =
         () ->
             NodeSearch.begin(search, stores, guard, dependencies.verified())
-                .finish(replies -> SearchFrames.send(search, replies));
+                .finish(
+                    dependencies.rules().writesFormat6().getAsBoolean(),
+                    replies -> SearchFrames.send(search, replies));
     Bucket bucket = search.search().query().bucket();
     int places = 1 + search.targets().size() / TARGETS_PER_PLACE;
     if (scans.offer(bucket.type(), bucket.name(), places, scan)) return;

@@ -3,6 +3,7 @@ package io.gramme.request.consensus;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Version;
 import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.model.Blob;
 import io.gramme.core.model.Value;
 import io.gramme.core.patch.ChangeKind;
 import io.gramme.core.patch.ChangeTime;
@@ -11,19 +12,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 
 /**
  * The changes that share the ballots of one round.
  *
  * @param changes in the order in which they apply; the first is that of the round's own request
  * @param maxValueBytes size beyond which no change may grow a value
+ * @param excess the sentence for a value that exceeds the limits of a declared index
  */
 public record ChangeBatch(
-    List<KeyOperation.Change> changes, ChangeKinds kinds, ChangeTime time, long maxValueBytes) {
+    List<KeyOperation.Change> changes,
+    ChangeKinds kinds,
+    ChangeTime time,
+    long maxValueBytes,
+    Function<Blob, Optional<String>> excess) {
 
   /** The batch of a read or a write. */
   public static final ChangeBatch NONE =
-      new ChangeBatch(List.of(), ChangeKinds.BUILT_IN, ChangeTime.at(0), 0);
+      new ChangeBatch(
+          List.of(), ChangeKinds.BUILT_IN, ChangeTime.at(0), 0, any -> Optional.empty());
 
   static final int MAX_CHANGES = 64;
 
@@ -89,16 +97,25 @@ public record ChangeBatch(
       }
       Optional<ChangeKind.Result> result = kinds.apply(change, value, watched);
       workBytes += sizeOf(value) + result.map(it -> it.reply().size()).orElse(0);
-      if (result.isEmpty()) {
-        decisions.add(new Decision.Refused(FAILED));
-      } else if (isTooLarge(result.get(), value)) {
-        decisions.add(new Decision.Refused(new Refusal.ObjectTooLarge(maxValueBytes)));
+      Optional<Refusal> refusal =
+          result.isEmpty() ? Optional.of(FAILED) : refusalOf(result.get(), value);
+      if (refusal.isPresent()) {
+        decisions.add(new Decision.Refused(refusal.get()));
       } else {
         value = result.get().value();
         decisions.add(new Decision.Changed(result.get().reply(), 0, HybridTime.ZERO));
       }
     }
     return new Applied(value, decisions, time.order().now(), hasGivenTime.get());
+  }
+
+  /** A value that precedes an index can still be renewed. */
+  private Optional<Refusal> refusalOf(ChangeKind.Result result, Optional<Value> before) {
+    if (isTooLarge(result, before)) return Optional.of(new Refusal.ObjectTooLarge(maxValueBytes));
+    Optional<Blob> data = result.value().map(Value::data);
+    return data.equals(before.map(Value::data))
+        ? Optional.empty()
+        : data.flatMap(excess).map(Refusal.ExceedsIndex::new);
   }
 
   private boolean isTooLarge(ChangeKind.Result result, Optional<Value> before) {

@@ -2,6 +2,8 @@ package io.gramme.request.consensus;
 
 import io.gramme.cluster.liveness.Lateness;
 import io.gramme.core.causality.HybridClock;
+import io.gramme.core.index.FieldIndexes;
+import io.gramme.core.model.Bucket;
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import io.gramme.request.coordination.ReplicaSet;
@@ -25,6 +27,9 @@ public interface ConsensusHost {
 
   /** The functions of changes. */
   ChangeKinds changeKinds();
+
+  /** The declared indexes whose limits the result of a change must meet. */
+  FieldIndexes limitingIndexes(Bucket bucket);
 
   /** The highest promise of this node's replica of a partition, as far as it is known. */
   Floor highestPromise(int partition);

@@ -4,6 +4,7 @@ import io.gramme.cluster.liveness.Lateness.Work;
 import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.Proposals;
+import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.machine.Step;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Payload;
@@ -305,7 +306,13 @@ final class RoundRunner implements ConsensusEffect.Shell {
     List<KeyOperation.Change> changes = new ArrayList<>(List.of(own));
     for (KeyQueues.Place each : taken) changes.add((KeyOperation.Change) each.operation());
     var time = new ChangeTime(node.host().wallMillis(), clock);
-    return new ChangeBatch(changes, node.host().changeKinds(), time, request.maxValueBytes());
+    FieldIndexes indexes = node.host().limitingIndexes(plan.key().bucket());
+    return new ChangeBatch(
+        changes,
+        node.host().changeKinds(),
+        time,
+        request.maxValueBytes(),
+        data -> indexes.excessIn(plan.key(), data));
   }
 
   /** A lifetime counts from the attempt, so the wait for the key does not shorten a lease. */

@@ -128,6 +128,7 @@ public final class ExplanationText {
       return "the quorum is larger than N=" + it.replicas();
     if (why instanceof Refusal.TooManySiblings) return reason(Reason.TOO_MANY_SIBLINGS);
     if (why instanceof Refusal.ObjectTooLarge) return reason(Reason.OBJECT_TOO_LARGE);
+    if (why instanceof Refusal.ExceedsIndex it) return it.sentence();
     if (why instanceof Refusal.WrongDataType) return reason(Reason.WRONG_DATA_TYPE);
     if (why instanceof Refusal.StateTooLarge) return reason(Reason.STATE_TOO_LARGE);
     if (why instanceof Refusal.ContextOutdated) return reason(Reason.CONTEXT_OUTDATED);

@@ -163,6 +163,11 @@ public final class OutcomeFormats {
             16,
             Refusal.CheckFailed.class,
             (it, out) -> out.writeVarLong(it.index()),
-            in -> new Refusal.CheckFailed(in.readVarInt())));
+            in -> new Refusal.CheckFailed(in.readVarInt())),
+        format(
+            17,
+            Refusal.ExceedsIndex.class,
+            (it, out) -> out.writeText(it.sentence()),
+            in -> new Refusal.ExceedsIndex(in.readText())));
   }
 }

@@ -178,6 +178,12 @@ public sealed interface Refusal {
   /** All siblings together would exceed the maximum size of an object. */
   record ObjectTooLarge(long limitBytes) implements Refusal {}
 
+  /**
+   * The result of a change would exceed the limits of a declared index. Nothing was written. Only a
+   * ring that writes format 6 sends it.
+   */
+  record ExceedsIndex(String sentence) implements Refusal {}
+
   /** The key has another convergent data type than its bucket type, or an ordinary value. */
   record WrongDataType() implements Refusal {}
 

@@ -1,10 +1,13 @@
 package io.gramme.service.query;
 
+import io.gramme.core.codec.PercentCode;
 import io.gramme.core.index.IndexScan;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.model.Blob;
+import io.gramme.core.model.Excerpt;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
+import io.gramme.replica.vnode.protocol.QueryProtocol.LimitExceeded;
 import io.gramme.replica.vnode.protocol.QueryProtocol.Target;
 import io.gramme.replica.vnode.protocol.QueryProtocol.TermSearch;
 import io.gramme.replica.vnode.protocol.QueryProtocol.TermsOfNode;
@@ -17,7 +20,7 @@ import io.gramme.service.query.Queries.Outcome;
 import io.gramme.service.query.Queries.Page;
 import io.gramme.service.query.Queries.PageRequest;
 import io.gramme.service.query.Queries.Refused;
-import io.gramme.service.query.Queries.TooCostly;
+import io.gramme.service.query.Queries.Unanswerable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -74,6 +77,9 @@ public final class IndexRound {
   /** The failure because of which the round has paused. */
   private Optional<Outcome> pausedBy = Optional.empty();
 
+  /** A key that exceeds the limits of the index at some replica. */
+  private Blob exceeding = Blob.EMPTY;
+
   private boolean isFinished;
 
   /**
@@ -115,7 +121,10 @@ public final class IndexRound {
   /** The responses of one frame. The requests that they permit share frames too. */
   public List<QueryEffect> onReplies(List<Reply> replies, long nowMillis) {
     if (isFinished) return List.of();
-    for (Reply reply : replies) merge.onReply(reply, nowMillis);
+    for (Reply reply : replies) {
+      if (reply instanceof LimitExceeded it && it.key().size() > 0) exceeding = it.key();
+      merge.onReply(reply, nowMillis);
+    }
     if (merge.hasDividedGroup()) merge = merge.withoutGroups(request, plan);
     return advance(nowMillis);
   }
@@ -236,10 +245,17 @@ public final class IndexRound {
     return pausedBy.orElseGet(() -> new Refused(new Refusal.TimedOut()));
   }
 
-  /** A long term fails the page only with the quorum, because a stale replica may have it alone. */
+  /** A value fails the page only with the quorum, because a stale replica may have it alone. */
   private Outcome failure(Insufficient shortage) {
+    if (shortage.obstacles().containsKey(Obstacle.LIMIT_EXCEEDED))
+      return new Unanswerable(
+          ("the index %s is incomplete, because the key %s exceeds its limits; change or delete"
+                  + " that key, or remove the index")
+              .formatted(
+                  new Excerpt(request.query().range().index().bytes().text()),
+                  PercentCode.encode(exceeding)));
     return shortage.obstacles().containsKey(Obstacle.TERM_TOO_LONG)
-        ? new TooCostly("Invalid query: " + request.query().expression().tooCostly())
+        ? new Unanswerable("Invalid query: " + request.query().expression().tooCostly())
         : shortage;
   }
 

@@ -12,6 +12,7 @@ public enum Obstacle {
   RING_CHANGED("a later ring than this node knows"),
   OVERLOADED("too many scans wait"),
   DISK("the store failed or is damaged"),
+  LIMIT_EXCEEDED("a value exceeds the limits of the index"),
   TERM_TOO_LONG("a term is too long for term_regex");
 
   private final String text;

@@ -103,11 +103,12 @@ public interface Queries {
   }
 
   /**
-   * The range has a term that is too long for the expression. The client must change its query.
+   * A retry cannot help: the range has a term that is too long for the expression, or a value
+   * exceeds the limits of the declared index.
    *
    * @param text the error for a client
    */
-  record TooCostly(String text) implements Outcome {}
+  record Unanswerable(String text) implements Outcome {}
 
   /** The request failed for another reason. */
   record Refused(Refusal why) implements Outcome {}

@@ -3,6 +3,7 @@ package io.gramme.service.query;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.index.TermOrder;
 import io.gramme.core.model.NodeId;
+import io.gramme.replica.vnode.protocol.QueryProtocol.LimitExceeded;
 import io.gramme.replica.vnode.protocol.QueryProtocol.Target;
 import io.gramme.replica.vnode.protocol.QueryProtocol.TermsFound;
 import io.gramme.replica.vnode.protocol.QueryProtocol.TermsOfNode;
@@ -195,6 +196,7 @@ final class RingMerge {
     nodes.onResponse(it.source().node(), nowMillis);
     heldBytes -= it.source().heldBytes();
     if (reply instanceof TermsFound found) it.source().onPage(found.page(), sharers);
+    else if (reply instanceof LimitExceeded) it.source().onRefusal(Obstacle.LIMIT_EXCEEDED);
     else it.source().onRefusal(Obstacle.of(((Refused) reply).why()));
     heldBytes += it.source().heldBytes();
     update(it.partition());

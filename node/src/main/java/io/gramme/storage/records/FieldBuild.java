@@ -1,5 +1,6 @@
 package io.gramme.storage.records;
 
+import com.google.common.collect.Sets;
 import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.index.Declarations.Owner;
 import io.gramme.core.index.IndexName;
@@ -18,6 +19,10 @@ final class FieldBuild {
 
   private final Owner owner;
   private final Set<IndexName> indexes;
+
+  /** The indexes, and the marks of their excess. */
+  private final Set<IndexName> written;
+
   private final NodeTerms terms;
   private final TermPurge purge;
   private boolean hasBegun;
@@ -28,12 +33,13 @@ final class FieldBuild {
   FieldBuild(Owner owner, Set<IndexName> indexes, NodeTerms terms) {
     this.owner = owner;
     this.indexes = Set.copyOf(indexes);
+    this.written = Sets.union(indexes, Set.of(IndexName.EXCESS)).immutableCopy();
     this.terms = terms;
     purge =
         new TermPurge(
             terms,
             rangeOf(EntryKind.TERM, EntryKind.NODE),
-            entry -> this.indexes.contains(entry.term().index()));
+            entry -> written.contains(entry.term().index()));
   }
 
   Set<IndexName> indexes() {
@@ -62,7 +68,7 @@ final class FieldBuild {
           terms
               .store(partition)
               .addTerms(
-                  new KeyRange(position.orElse(records.from()), records.to()), indexes, limit);
+                  new KeyRange(position.orElse(records.from()), records.to()), written, limit);
       if (position.isPresent()) return false;
       partition = partition + 1;
     }

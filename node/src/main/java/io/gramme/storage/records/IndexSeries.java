@@ -28,7 +28,7 @@ public record IndexSeries(int first, int start) {
    * The version of the rules for entries. A program with other rules cannot read the file, and
    * builds its own entries.
    */
-  private static final String RULES = "rules=2\n";
+  private static final String RULES = "rules=3\n";
 
   private static final Pattern TEXT =
       Pattern.compile("first=(\\d{1,10})\nlast=(\\d{1,10})\n" + RULES);

@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -87,6 +89,21 @@ class FieldTermsTest {
       assertThat(FieldIndexes.NONE.problemIn(property)).as("%s", property).isPresent();
       assertThat(FieldIndexes.of(property)).isEqualTo(FieldIndexes.NONE);
     }
+  }
+
+  @Test
+  void namesTheIndexWhoseLimitsAValueExceeds() {
+    FieldIndexes declared = FieldIndexes.of(Map.of("a_int", "/a", "b_num", "/b", "c_bin", "/c"));
+    Function<String, Optional<String>> excess =
+        json -> declared.excessIn(Key.of("shop", "cart"), Blob.utf8(json));
+    String tooLong = "\"" + "x".repeat(1_025) + "\"";
+    assertThat(excess.apply("{\"a\":2.5,\"b\":\"x\",\"d\":" + tooLong + "}")).isEmpty();
+    assertThat(excess.apply("{\"c\":" + tooLong)).as("no JSON").isEmpty();
+    assertThat(excess.apply("{\"a\":" + numbers(0, 1_000) + "}")).isEmpty();
+    assertThat(excess.apply("{\"a\":" + numbers(0, 1_001) + "}").orElseThrow()).contains("a_int");
+    assertThat(excess.apply("{\"a\":2.5,\"b\":1e1001}").orElseThrow()).contains("b_num");
+    assertThat(excess.apply("{\"c\":" + tooLong + "}").orElseThrow()).contains("c_bin");
+    assertThat(excess.apply("[".repeat(101) + "]".repeat(101)).orElseThrow()).contains("levels");
   }
 
   @Test

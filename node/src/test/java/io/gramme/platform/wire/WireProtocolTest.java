@@ -58,6 +58,7 @@ import io.gramme.replica.vnode.protocol.MaintenanceProtocol.ReapTombstones;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.SyncMatching;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.TombstonesFound;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.TombstonesReaped;
+import io.gramme.replica.vnode.protocol.QueryProtocol.LimitExceeded;
 import io.gramme.replica.vnode.protocol.QueryProtocol.SearchPartitions;
 import io.gramme.replica.vnode.protocol.QueryProtocol.Target;
 import io.gramme.replica.vnode.protocol.QueryProtocol.TermSearch;
@@ -250,6 +251,7 @@ class WireProtocolTest {
                     Set.of()),
                 new TermsFound(1, ANN, new IndexPage(List.of(TAGGED), TAGGED, false)),
                 new TermsFound(1, ANN, new IndexPage(List.of(), TAGGED, true)),
+                new LimitExceeded(1, ANN, Blob.utf8("a")),
                 new Fenced(1, ANN),
                 new ChangeProtocol.ReadChanges(
                     1, CART.bucket(), -7, LOGGED, 300, 2, refOfPeer("replies#7")),
@@ -448,6 +450,7 @@ class WireProtocolTest {
         new Refusal.Unsatisfied(Requirement.R, 1, 2, List.of(ANN)),
         new Refusal.TimedOut(),
         new Refusal.CheckFailed(2),
+        new Refusal.ExceedsIndex("a"),
         new Refusal.Overloaded("busy"),
         new Refusal.DiskError(Refusal.DiskError.Kind.FULL),
         new Refusal.QuorumExceedsReplicas(3),

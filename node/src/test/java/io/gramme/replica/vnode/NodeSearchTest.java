@@ -185,7 +185,7 @@ class NodeSearchTest {
 
   private static List<Reply> finish(NodeSearch search) {
     CompletableFuture<List<Reply>> replies = new CompletableFuture<>();
-    search.finish(replies::complete);
+    search.finish(true, replies::complete);
     return replies.join();
   }
 }

@@ -122,7 +122,11 @@ class ChangeRoundTest {
       var clock = new HybridClock(() -> millis, 10_000);
       round.batch =
           new ChangeBatch(
-              round.batch.changes(), round.batch.kinds(), new ChangeTime(millis, clock), 9);
+              round.batch.changes(),
+              round.batch.kinds(),
+              new ChangeTime(millis, clock),
+              9,
+              any -> Optional.empty());
       round.attempt(ballot).vote(found, A, B).vote(ACCEPTED, A, B);
       replies(round).subList(0, 2).forEach(it -> times.add(Long.parseLong(it)));
       found = voted(round.proposals().get(0));
@@ -153,7 +157,11 @@ class ChangeRoundTest {
     RoundFixture round = new RoundFixture(changes.get(0), isConfirmed);
     round.batch =
         new ChangeBatch(
-            changes, ChangeKinds.with(List.of(new Append())), ChangeTime.at(1), maxValueBytes);
+            changes,
+            ChangeKinds.with(List.of(new Append())),
+            ChangeTime.at(1),
+            maxValueBytes,
+            any -> Optional.empty());
     return round;
   }
 

@@ -3,6 +3,8 @@ package io.gramme.request.consensus;
 import io.gramme.cluster.liveness.Lateness;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.NodeTime;
+import io.gramme.core.index.FieldIndexes;
+import io.gramme.core.model.Bucket;
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import io.gramme.request.coordination.ReplicaSet;
@@ -37,6 +39,11 @@ public record TestConsensusHost(
   @Override
   public Optional<ReplicaSet> replicas(int partition, int n) {
     return Optional.of(ReplicaSet.unfenced(primaries));
+  }
+
+  @Override
+  public FieldIndexes limitingIndexes(Bucket bucket) {
+    return FieldIndexes.NONE;
   }
 
   @Override

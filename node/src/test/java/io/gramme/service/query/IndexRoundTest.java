@@ -10,6 +10,7 @@ import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.causality.VersionVector;
+import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.index.IndexName;
 import io.gramme.core.index.Query;
 import io.gramme.core.index.Term;
@@ -19,6 +20,7 @@ import io.gramme.core.index.TermRange;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Tombstone;
+import io.gramme.core.model.Value;
 import io.gramme.core.quorum.Quorum;
 import io.gramme.core.ring.Ring;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
@@ -400,9 +402,23 @@ class IndexRoundTest {
     expression = TermExpression.parse(Blob.utf8("^a+$"));
     assertThat(keys(page(10))).containsExactly("long");
     expression = TermExpression.parse(Blob.utf8("(?:a?){990}b"));
-    assertThat(((Queries.TooCostly) page(10)).text())
+    assertThat(((Queries.Unanswerable) page(10)).text())
         .startsWith("Invalid query: term_regex has 1983 instructions")
         .contains("at most 2115 bytes");
+  }
+
+  @Test
+  void namesKeyThatExceedsTheIndexUnlessOnlyAStaleReplicaHasIt() {
+    FieldIndexes indexes = FieldIndexes.of(Map.of("tag_bin", ""));
+    var query = new Query(ring.bucket, range).declaring(indexes);
+    var request = new PageRequest(query, TermEntry.START, 10, r, timeout, Turn.FIRST);
+    Value tooLong = Value.text('"' + "a".repeat(1_025) + '"');
+    ring.store("short", QueriedRing.version(1, Value.text("\"a\"")), THREE);
+    ring.store("long", QueriedRing.version(1, tooLong), List.of(ANN));
+    ring.declare(indexes);
+    assertThat(keys(ring.page(request))).containsExactly("short");
+    ring.store("long", QueriedRing.version(1, tooLong), List.of(BOB));
+    assertThat(((Queries.Unanswerable) ring.page(request)).text()).contains("the key long exceeds");
   }
 
   @Test

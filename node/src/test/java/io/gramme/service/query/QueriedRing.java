@@ -8,6 +8,8 @@ import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.causality.VersionVector;
+import io.gramme.core.index.Declarations;
+import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Durability;
@@ -44,6 +46,7 @@ import io.gramme.service.query.QueryPlan.Standing;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.commit.WriteFailure;
 import io.gramme.storage.commit.WriteListener;
+import io.gramme.storage.records.DeclaredIndexes;
 import io.gramme.storage.records.Store;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -216,6 +219,17 @@ final class QueriedRing implements QueryEffect.Shell {
     }
   }
 
+  /** Declares indexes for the bucket, and builds them at all nodes. */
+  void declare(FieldIndexes indexes) {
+    for (NodeId node : NODES) {
+      DeclaredIndexes declared = store(node, 0).terms().declared();
+      declared.follow(new Declarations(Map.of(Declarations.Owner.of(bucket), indexes)));
+      while (declared.nextPartition().isPresent())
+        declared.build(
+            new DeclaredIndexes.Slice(declared.nextPartition().getAsInt(), ring.partitions(), 100));
+    }
+  }
+
   private Store store(NodeId node, int partition) {
     return disks.directories.get(node).store(partition);
   }
@@ -321,7 +335,7 @@ final class QueriedRing implements QueryEffect.Shell {
           .toList();
     CompletableFuture<List<Reply>> replies = new CompletableFuture<>();
     NodeSearch.begin(search, partition -> store(node, partition), guard, verified)
-        .finish(replies::complete);
+        .finish(true, replies::complete);
     return replies.join();
   }
 

@@ -80,7 +80,9 @@ record Target(Bucket bucket, BucketProperties properties, int maxValueBytes, int
       throw new RejectedKeyException(
           "its content type, metadata, links and index entries have %d bytes, and gramme.http.max-metadata-bytes is %d"
               .formatted(metadataBytes, maxMetadataBytes));
-    Optional<String> entries = KeyRules.entriesProblem(key, value);
+    Optional<String> entries =
+        KeyRules.entriesProblem(key, value)
+            .or(() -> properties.indexes().excessIn(key, value.data()));
     if (entries.isPresent()) throw new RejectedKeyException(entries.get());
     if (!RecordBatch.Item.fitsHeaders(value))
       throw new RejectedKeyException("its content type or metadata have a line break");

@@ -4,6 +4,7 @@ import io.gramme.core.index.IndexPage;
 import io.gramme.core.index.IndexScan;
 import io.gramme.core.index.Query;
 import io.gramme.core.index.TermEntry;
+import io.gramme.core.model.Blob;
 import io.gramme.core.model.NodeId;
 import io.gramme.platform.wire.WireMessage;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
@@ -127,6 +128,14 @@ public interface QueryProtocol {
 
   /** The next entries of a replica that is verified and has all entries of its records. */
   record TermsFound(long request, NodeId from, IndexPage page) implements Reply {}
+
+  /**
+   * The refusal of a node at which a value exceeds the limits of the declared index, so that its
+   * entries are incomplete. Only a ring that writes format 6 sends it.
+   *
+   * @param key the key of that value, in the first response of a search; empty in the others
+   */
+  record LimitExceeded(long request, NodeId from, Blob key) implements Reply {}
 
   /**
    * The {@link TermsFound} of several targets from one scan. They share its position, which can be

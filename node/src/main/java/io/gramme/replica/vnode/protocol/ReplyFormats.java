@@ -221,6 +221,14 @@ final class ReplyFormats {
         });
   }
 
+  static Format<String, QueryProtocol.LimitExceeded> limitExceeded() {
+    return format(
+        "j",
+        QueryProtocol.LimitExceeded.class,
+        (it, out) -> out.writeBlob(it.key()),
+        (request, from, in) -> new QueryProtocol.LimitExceeded(request, from, in.readBlob()));
+  }
+
   static Format<String, TermsOfNode> termsOfNode() {
     return Format.format(
         "w",

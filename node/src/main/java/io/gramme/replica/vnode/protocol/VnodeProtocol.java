@@ -316,6 +316,7 @@ public interface VnodeProtocol {
           BundleProtocol.BundleAnswered,
           QueryProtocol.TermsFound,
           QueryProtocol.TermsOfNode,
+          QueryProtocol.LimitExceeded,
           RangeProtocol.RangeRead,
           TreeProtocol.Roots,
           TreeProtocol.Branches,

@@ -39,6 +39,7 @@ public final class VnodeSerializer extends BinarySerializer {
     all.add(commands.search());
     all.add(ReplyFormats.termsFound());
     all.add(ReplyFormats.termsOfNode());
+    all.add(ReplyFormats.limitExceeded());
     all.addAll(batches(commands));
     return all;
   }
@@ -48,6 +49,7 @@ public final class VnodeSerializer extends BinarySerializer {
     List<Format<String, ? extends WireMessage>> batched = new ArrayList<>(ReplyFormats.ofKeys());
     batched.add(ReplyFormats.termsFound());
     batched.add(ReplyFormats.termsOfNode());
+    batched.add(ReplyFormats.limitExceeded());
     var replies = new FormatTable<>("batched message", batched);
     return List.of(
         format(
