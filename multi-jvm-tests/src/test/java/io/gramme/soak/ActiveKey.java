@@ -7,10 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** A key that sessions write, with the latest reading of any of them. Thread-safe. */
 final class ActiveKey {
 
-  /**
-   * Below {@code gramme.limits.vector-entries}, because a pruned vector permits false siblings. The
-   * increments of so many writes also fit into 64 bits.
-   */
+  /** The increments of so many writes fit into 64 bits. */
   private static final int MAX_WRITES = 18;
 
   private final Key key;

@@ -219,11 +219,6 @@ public final class Scenario {
         + 100;
   }
 
-  /** Whether vectors are never pruned and therefore exact. */
-  public boolean vectorsNameEverything() {
-    return rules.vectorLimit() == ENOUGH_ENTRIES;
-  }
-
   /** Whether no hint is rejected for lack of space. */
   public boolean hasRoomForHints() {
     return hints.bytesLimit() == AMPLE_BYTES;

@@ -33,6 +33,7 @@ public final class World {
   public final Network network;
   public final Members members = new Members(this);
   public final Disturbances disturbances = new Disturbances(this);
+  public final GoneVersions gone = new GoneVersions(this);
   public final Operator operator;
   public final Nemesis nemesis;
 
@@ -53,6 +54,7 @@ public final class World {
     this.nemesis = new Nemesis(this);
     this.stalls = new Stalls(this);
     this.wrongClocks = new WrongClocks(this);
+    observe(gone);
   }
 
   public static World of(Scenario scenario) {

@@ -5,6 +5,7 @@ import com.google.common.hash.Hashing;
 import io.gramme.cluster.catalog.Catalog;
 import io.gramme.core.causality.Dot;
 import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.Pasts;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.causality.VersionVector;
@@ -47,7 +48,7 @@ public record AccessEntries(Map<AccessKey, Siblings> entries)
   static final long MAX_REMOVED_BYTES = MAX_BYTES / 2;
 
   /** Starts of nodes that a vector remembers. A shorter one may leave an old version as sibling. */
-  private static final int MAX_VECTOR_ENTRIES = 50;
+  private static final int MAX_VECTOR_ENTRIES = Pasts.MAX_ENTRIES;
 
   /** The latest changes of an entry whose copies have no effect. */
   static final int MAX_CHANGE_IDS = 32;

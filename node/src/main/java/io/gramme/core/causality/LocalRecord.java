@@ -34,7 +34,8 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
    * @param seen versions that the client has read; empty without a context
    * @param payload value with a fixed expiry time, or tombstone
    * @param time time of the request
-   * @param vectorLimit maximum number of writer ids in the version's past; at least 1
+   * @param vectorLimit maximum number of writer ids in the version's past, see {@link
+   *     Pasts#bounded}
    * @param requests computes the version's request entries from those of its past
    */
   public record Write(
@@ -144,7 +145,7 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
     Dot dot = nextDot(canContinue, incarnation, writerIds);
     HybridTime time = write.time().atLeastAfter(seen.latestTime());
     VersionVector read = seen.withoutRequests();
-    VersionVector past = read.pruned(write.vectorLimit());
+    VersionVector past = Pasts.bounded(read, write.vectorLimit(), siblings);
     RequestEntries requests = write.requests().apply(seen.requests(), dot);
     Version version = new Version(dot, time, past.withRequests(requests), write.payload());
     return new Written(with(version, incarnation), version, read.size() - past.size());

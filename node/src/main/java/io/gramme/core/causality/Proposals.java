@@ -50,7 +50,7 @@ public final class Proposals {
     VersionVector seen = found.context();
     // A state that loses what it has seen would restore removed elements.
     int limit = found.dataType().isPresent() ? Integer.MAX_VALUE : turn.vectorLimit();
-    VersionVector past = seen.withoutRequests().pruned(limit);
+    VersionVector past = Pasts.bounded(seen.withoutRequests(), limit, found);
     RequestEntries requests =
         seen.requests().retained(RequestEntries.Limits.VALUE, turn.time().millis());
     var rank = new Rank(HybridTime.latest(turn.horizon(), found.rank().time()), 2 * turn.ballot());

@@ -20,7 +20,7 @@ public record VersionVector(List<Entry> entries) {
   /**
    * All dots of a writer id from 1 to {@code counter}.
    *
-   * @param time latest time among them; the oldest entries are pruned first
+   * @param time latest time among them
    */
   public record Entry(long writerId, long counter, HybridTime time) {
 
@@ -112,9 +112,8 @@ public record VersionVector(List<Entry> entries) {
   }
 
   /**
-   * The vector with at most {@code limit} entries. The oldest ones are removed (Dynamo §4.4). A
-   * pruned vector covers fewer dots, so it may leave a false sibling but never hides a version. The
-   * entry of the {@link Proposals} stays, because later ballots must exceed it.
+   * The newest {@code limit} entries, with that of the {@link Proposals}. A past is shortened by
+   * {@link Pasts} instead.
    */
   public VersionVector pruned(int limit) {
     if (entries.size() <= limit) return this;

@@ -53,7 +53,7 @@ public enum Metric {
   HINTS_DROPPED(Kind.DISCARD, "Unreadable hints, after their range repair was recorded."),
   HINTS_REFUSED(Kind.DISCARD, "Hints without space."),
   SIBLING_CAP_REFUSALS(Kind.DISCARD, "Writes rejected because of too many siblings."),
-  VECTOR_PRUNINGS(Kind.DISCARD, "Entries removed from long version vectors."),
+  VECTOR_PRUNINGS(Kind.DISCARD, "Entries removed from version vectors without a proof."),
   VERSIONS_EXPIRED(Kind.DISCARD, "Expired versions replaced by tombstones."),
   TOMBSTONES_REAPED(Kind.DISCARD, "Tombstones that all replicas stored."),
   SCRUB_DAMAGED(Kind.DISCARD, "Damaged records that scrubbing removed."),

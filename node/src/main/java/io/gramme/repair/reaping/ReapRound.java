@@ -63,6 +63,10 @@ import java.util.Set;
  * <p>A member with a later ring ends Marking: a node that has joined would lack the mark too. The
  * rounds of a node share one mark ({@link SharedMarks}).
  *
+ * <p>The same proof lets a long past lose its {@linkplain LeafEntry#ofSurplus surplus}. Its key is
+ * still written, so a primary can have passed an old version on just before its confirmation.
+ * Rechecking then counts the hints again.
+ *
  * <p>A failure ends the round, and a later round tries again. Late and repeated replies have no
  * effect.
  */
@@ -283,8 +287,13 @@ public sealed interface ReapRound {
     public Step<ReapRound, ReapEffect> onDeadline() {
       List<ReapEffect> effects = new ArrayList<>();
       for (NodeId member : plan.participants()) effects.add(new Confirm(member, List.of()));
+      boolean hasSurplus = packed.unpack().stream().anyMatch(it -> it.entry().mayBeSurplus());
+      List<NodeId> counting = hasSurplus ? plan.participants() : List.of();
+      for (NodeId member : counting) effects.add(new CountHints(member));
       effects.add(new AwaitAnswers());
-      return Step.to(new Rechecking(plan, packed, Set.copyOf(plan.participants())), effects);
+      return Step.to(
+          new Rechecking(plan, packed, Set.copyOf(plan.participants()), Set.copyOf(counting)),
+          effects);
     }
   }
 
@@ -293,16 +302,28 @@ public sealed interface ReapRound {
    * begun after all primaries stored the tombstones, so it copies no deleted value.
    *
    * @param outstanding members that have not replied
+   * @param counting members that have not reported their hints again
    */
-  record Rechecking(ReapPlan plan, PackedTombstones packed, Set<NodeId> outstanding)
+  record Rechecking(
+      ReapPlan plan, PackedTombstones packed, Set<NodeId> outstanding, Set<NodeId> counting)
       implements ReapRound {
 
     @Override
     public Step<ReapRound, ReapEffect> onConfirmed(NodeId from, List<LeafEntry> entries) {
-      Set<NodeId> left = without(outstanding, from);
-      return left.isEmpty()
+      return new Rechecking(plan, packed, without(outstanding, from), counting).evaluate();
+    }
+
+    @Override
+    public Step<ReapRound, ReapEffect> onHints(NodeId from, long count) {
+      if (!counting.contains(from)) return Step.to(this);
+      if (count > 0) return end(ReapEnding.HINTS_OUTSTANDING, 0);
+      return new Rechecking(plan, packed, outstanding, without(counting, from)).evaluate();
+    }
+
+    private Step<ReapRound, ReapEffect> evaluate() {
+      return outstanding.isEmpty() && counting.isEmpty()
           ? Reaping.begin(plan, packed.unpack())
-          : Step.to(new Rechecking(plan, packed, left));
+          : Step.to(this);
     }
 
     @Override

@@ -69,7 +69,8 @@ record PartitionReader(Store store, NodeId self) {
     return new Leaves(get.request(), self, entries);
   }
 
-  Reply tombstones(FindTombstones find) {
+  /** The first page also has the keys with long pasts, as far as they fit. */
+  Reply tombstones(FindTombstones find, LongPasts pasts) {
     List<DeletedKey> found = new ArrayList<>();
     long bytes = 0;
     List<Store.Deleted> old =
@@ -82,6 +83,12 @@ record PartitionReader(Store store, NodeId self) {
       LocalRecord record = store.get(key);
       if (record.siblings().isDeleted())
         found.add(new DeletedKey(entry(key, record), record.policy().replicas()));
+    }
+    if (find.after().size() == 0) {
+      for (DeletedKey each : pasts.unproven(store::get, find.beforeMillis())) {
+        bytes += bytes(each.entry().key());
+        if (bytes <= Leaves.MAX_BYTES) found.add(each);
+      }
     }
     return new TombstonesFound(
         find.request(),
@@ -124,7 +131,7 @@ record PartitionReader(Store store, NodeId self) {
     return EntryDigest.of(key, LocalRecord.NONE.siblings()).keyHash();
   }
 
-  private static long bytes(Key key) {
+  static long bytes(Key key) {
     return key.bucket().type().length()
         + key.bucket().name().size()
         + key.name().size()

@@ -41,6 +41,7 @@ final class RecordCommands {
   private final Store store;
   private final Vnode.Dependencies dependencies;
   private final ThisNode node;
+  private final LongPasts pasts;
   private final Responder responder;
   private final Supplier<Optional<Executor>> afterQueuedWork;
 
@@ -50,11 +51,13 @@ final class RecordCommands {
   RecordCommands(
       Store store,
       Vnode.Dependencies dependencies,
+      LongPasts pasts,
       Responder responder,
       Supplier<Optional<Executor>> afterQueuedWork) {
     this.store = store;
     this.dependencies = dependencies;
     this.node = dependencies.node();
+    this.pasts = pasts;
     this.responder = responder;
     this.afterQueuedWork = afterQueuedWork;
   }
@@ -104,7 +107,13 @@ final class RecordCommands {
           Change change =
               dependencies
                   .rules()
-                  .createVersion(record, create.seen(), create.payload(), create.policy(), source);
+                  .createVersion(
+                      record,
+                      create.seen(),
+                      create.payload(),
+                      create.policy(),
+                      source,
+                      pasts.goneOf(create.key()));
           if (change instanceof Change.Store stored && !stored.fits(create.room()))
             change = new Change.Refuse(Reason.OVERLOADED);
           applyChange(
@@ -146,7 +155,8 @@ final class RecordCommands {
     List<Runnable> commits = new ArrayList<>();
     Optional<Executor> afterPart = Optional.of(commits::add);
     var ofPart =
-        new RecordCommands(store, dependencies, responder.into(part.replies()), () -> afterPart);
+        new RecordCommands(
+            store, dependencies, pasts, responder.into(part.replies()), () -> afterPart);
     try {
       for (Command command : part.commands())
         if (command instanceof Merge merge) ofPart.onMerge(merge);
@@ -180,6 +190,7 @@ final class RecordCommands {
     var stored = (Change.Store) change;
     node.stats().count(Metric.VNODE_WRITES);
     stored.count(node.stats());
+    pasts.onStoring(key, stored.record());
     var acknowledgement = new Acknowledgement(command, key, stored, done);
     boolean isQueued = store.put(key, before, stored.record(), durability, acknowledgement);
     if (isQueued && durability == Durability.SYNC && command instanceof CreateVersion)

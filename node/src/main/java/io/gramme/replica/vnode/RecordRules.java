@@ -4,6 +4,7 @@ import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.LaterWrite;
 import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.causality.Pasts;
 import io.gramme.core.causality.Proposals;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
@@ -25,7 +26,7 @@ import java.util.function.LongSupplier;
  * The decisions of a vnode about a record. They are pure, so that tests and simulations need no
  * disk.
  *
- * @param vectorLimit maximum number of entries in a version's past
+ * @param vectorLimit number of entries above which a past is shortened, see {@link LongPasts}
  * @param siblingLimit maximum number of siblings after a write
  * @param objectBytesLimit maximum size of all values of a key after a write
  * @param states limits of keys with a convergent data type
@@ -53,6 +54,11 @@ public record RecordRules(
     this(vectorLimit, siblingLimit, objectBytesLimit, StateLimits.DEFAULT);
   }
 
+  /** The maximum number of writer ids in a past, also without a proof. */
+  public int pastLimit() {
+    return Math.max(Pasts.MAX_ENTRIES, vectorLimit);
+  }
+
   /** The result of a decision. */
   public sealed interface Change {
 
@@ -60,7 +66,7 @@ public record RecordRules(
      * The record must be stored.
      *
      * @param discarded number of concurrent versions that last-write-wins removed
-     * @param pruned number of entries that were removed from the new version's past
+     * @param pruned number of entries that the new version's past has lost without a proof
      * @param pendingRemoves number of new removes that wait for writes which the record lacks
      */
     record Store(LocalRecord record, int discarded, int pruned, int pendingRemoves)
@@ -102,10 +108,25 @@ public record RecordRules(
       Payload payload,
       ReplicationPolicy policy,
       VersionSource source) {
+    return createVersion(record, seen, payload, policy, source, VersionVector.EMPTY);
+  }
+
+  /**
+   * The same with a shorter past.
+   *
+   * @param gone versions that no node stores any more
+   */
+  Change createVersion(
+      LocalRecord record,
+      VersionVector seen,
+      Payload payload,
+      ReplicationPolicy policy,
+      VersionSource source,
+      VersionVector gone) {
     if (record.policy().isConsistent()) return new Change.Refuse(Reason.WRONG_DATA_TYPE);
     LocalRecord withPolicy = record.withPolicy(withKnownReplicas(record, policy));
     VersionVector read = Proposals.plausible(seen, record.siblings(), source.wallMillis());
-    Change change = new VersionRules(this, withPolicy, read, source).create(payload);
+    Change change = new VersionRules(this, withPolicy, read, source, gone).create(payload);
     return change instanceof Change.Store store ? keepingHidden(record, store) : change;
   }
 

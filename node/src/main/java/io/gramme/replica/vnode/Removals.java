@@ -33,7 +33,7 @@ import java.util.function.Consumer;
  */
 final class Removals {
 
-  /** The writes for one matching record. */
+  /** The writes for one record. */
   private interface Action {
     void apply(LeafEntry entry, LocalRecord record, WriteGroup group);
   }
@@ -42,6 +42,7 @@ final class Removals {
   private final Vnode.Dependencies dependencies;
   private final ThisNode node;
   private final PartitionReader reader;
+  private final LongPasts pasts;
   private final CommandGuard guard;
   private final Responder responder;
 
@@ -49,29 +50,33 @@ final class Removals {
       Store store,
       Vnode.Dependencies dependencies,
       PartitionReader reader,
+      LongPasts pasts,
       CommandGuard guard,
       Responder responder) {
     this.store = store;
     this.dependencies = dependencies;
     this.node = dependencies.node();
     this.reader = reader;
+    this.pasts = pasts;
     this.guard = guard;
     this.responder = responder;
   }
 
   /**
    * Confirms matching tombstones after a sync, so that they survive any crash. A value does not
-   * match, although it has the digest of the tombstone that replaces it after its expiry.
+   * match, although it has the digest of the tombstone that replaces it after its expiry. The
+   * surplus of a long past is confirmed in the same way.
    */
   void onSyncMatching(SyncMatching confirm) {
     guard.beforeConfirmation(confirm);
     long doubts = store.doubts();
     var horizon = new AtomicReference<>(HybridTime.ZERO);
-    forEachMatching(
+    forEach(
         confirm,
         confirm.entries(),
         (entry, record, group) -> {
-          if (!record.siblings().isDeleted()) return;
+          if (pasts.matches(entry, record)) confirm(entry, record, doubts, group);
+          if (!isTombstone(entry, record)) return;
           WriteListener done = group.addWrite(entry);
           if (doubts > 0) {
             done = WriteResult.ofBoth(done);
@@ -92,11 +97,12 @@ final class Removals {
   }
 
   void onReapTombstones(ReapTombstones reap) {
-    forEachMatching(
+    forEach(
         reap,
         reap.entries(),
         (entry, record, group) -> {
-          if (record.siblings().isDeleted())
+          if (pasts.matches(entry, record)) pasts.onProven(entry.key(), record);
+          if (isTombstone(entry, record))
             store.delete(entry.key(), record, Durability.OS, group.addWrite(entry));
         },
         deleted -> {
@@ -105,15 +111,26 @@ final class Removals {
         });
   }
 
-  /** Applies an action to each record that matches its entry exactly, in one {@link WriteGroup}. */
+  private static boolean isTombstone(LeafEntry entry, LocalRecord record) {
+    return PartitionReader.matches(entry, record) && record.siblings().isDeleted();
+  }
+
+  /** Applies an action to each record that matches its entry exactly. */
   private void forEachMatching(
+      Command command, List<LeafEntry> entries, Action action, Consumer<List<LeafEntry>> done) {
+    Action ifMatching =
+        (entry, record, group) -> {
+          if (PartitionReader.matches(entry, record)) action.apply(entry, record, group);
+        };
+    forEach(command, entries, ifMatching, done);
+  }
+
+  /** Applies an action to the record of each entry, in one {@link WriteGroup}. */
+  private void forEach(
       Command command, List<LeafEntry> entries, Action action, Consumer<List<LeafEntry>> done) {
     Consumer<WriteGroup> writes =
         group -> {
-          for (LeafEntry entry : entries) {
-            LocalRecord record = store.get(entry.key());
-            if (PartitionReader.matches(entry, record)) action.apply(entry, record, group);
-          }
+          for (LeafEntry entry : entries) action.apply(entry, store.get(entry.key()), group);
         };
     responder.ifCurrent(command, () -> WriteGroup.write(writes, done));
   }
@@ -150,14 +167,16 @@ final class Removals {
     forEachMatching(
         ask,
         ask.entries(),
-        (entry, record, group) -> {
-          if (doubts > 0) writeAgain(entry.key(), record, group.addWrite(entry));
-          else group.addWrite(entry).stored();
-        },
+        (entry, record, group) -> confirm(entry, record, doubts, group),
         held -> {
           var found = new MatchingFound(ask.request(), node.id(), held);
           confirmAfterSync(ask, !held.isEmpty() || ask.entries().isEmpty(), doubts, found);
         });
+  }
+
+  private void confirm(LeafEntry entry, LocalRecord record, long doubts, WriteGroup group) {
+    if (doubts > 0) writeAgain(entry.key(), record, group.addWrite(entry));
+    else group.addWrite(entry).stored();
   }
 
   /** No sync covers what the disk has dropped in a failure. */

@@ -3,6 +3,7 @@ package io.gramme.replica.vnode;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.causality.Pasts;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.RenewedVersion;
 import io.gramme.core.causality.RequestEntries;
@@ -36,9 +37,14 @@ import java.util.Optional;
  *
  * @param record stored record, with the replication policy of the write
  * @param seen versions that the client has read
+ * @param gone versions that no node stores any more, so that a past need not name them
  */
 record VersionRules(
-    RecordRules limits, LocalRecord record, VersionVector seen, VersionSource source) {
+    RecordRules limits,
+    LocalRecord record,
+    VersionVector seen,
+    VersionSource source,
+    VersionVector gone) {
 
   /** After this time, a write that a replica lacks is not under way any more. */
   private static final long UNDER_WAY_MILLIS = Duration.ofSeconds(15).toMillis();
@@ -77,8 +83,7 @@ record VersionRules(
     RequestEntries.Change requests =
         keepsRequests ? recording(Limits.VALUE, false) : ownRequestOf(payload);
     var write =
-        new LocalRecord.Write(
-            superseded(), payload, identity().time(), limits.vectorLimit(), requests);
+        new LocalRecord.Write(superseded(), payload, identity().time(), pastLimit(), requests);
     var written =
         (seen.isEmpty() ? deletedOnceExpired() : record)
             .write(write, source.incarnation(), source.writerIds());
@@ -92,7 +97,8 @@ record VersionRules(
     boolean hasWon = discarded > 0 && after.versions().get(0) == written.version();
     return hasWon
         ? supersedingLosers(resolved, written, discarded)
-        : new Change.Store(resolved, discarded, written.pruned(), 0);
+        : new Change.Store(
+            withoutGone(resolved, written.version()), discarded, written.pruned(), 0);
   }
 
   /**
@@ -102,11 +108,30 @@ record VersionRules(
   private Change supersedingLosers(LocalRecord resolved, LocalRecord.Written written, int losers) {
     Version winner = written.version();
     VersionVector all = winner.past().join(record.siblings().seen()).withoutRequests();
-    VersionVector past = all.pruned(limits.vectorLimit());
+    VersionVector past = Pasts.bounded(all, pastLimit(), record.siblings());
     VersionVector recorded = past.withRequests(winner.past().requests());
     Version version = new Version(winner.dot(), winner.time(), recorded, winner.payload());
     int pruned = written.pruned() + all.size() - past.size();
-    return new Change.Store(resolved.withSiblings(Siblings.of(version)), losers, pruned, 0);
+    LocalRecord after = withoutGone(resolved.withSiblings(Siblings.of(version)), version);
+    return new Change.Store(after, losers, pruned, 0);
+  }
+
+  /** The delete of an old counter must cover all of its state. */
+  private int pastLimit() {
+    return record.siblings().dataType().isPresent()
+        ? Math.max(limits.pastLimit(), record.siblings().seen().size())
+        : limits.pastLimit();
+  }
+
+  /** The record in which the new version no longer names those that are gone. */
+  private LocalRecord withoutGone(LocalRecord after, Version created) {
+    if (gone.isEmpty() || record.siblings().dataType().isPresent()) return after;
+    VersionVector past =
+        created.past().withoutRequests().beyond(gone).withRequests(created.past().requests());
+    var shorter = new Version(created.dot(), created.time(), past, created.payload());
+    return after.withSiblings(
+        new Siblings(
+            after.siblings().versions().stream().map(it -> it == created ? shorter : it).toList()));
   }
 
   /**
@@ -237,7 +262,7 @@ record VersionRules(
         missing.withoutRequests().entries().stream()
             .filter(it -> it.time().millis() >= sinceMillis)
             .toList();
-    return new VersionVector(recent).pruned(limits.vectorLimit());
+    return new VersionVector(recent).pruned(limits.pastLimit());
   }
 
   /**

@@ -88,6 +88,7 @@ public final class Vnode extends AbstractBehavior<Command> {
   private final ThisNode node;
   private final PartitionReader reader;
   private final Responder responder;
+  private final LongPasts pasts;
   private final RecordCommands records;
   private final Removals removals;
   private final PartitionScans scans;
@@ -116,9 +117,10 @@ public final class Vnode extends AbstractBehavior<Command> {
     this.reader = new PartitionReader(store, node.id());
     var guard = new CommandGuard(node, dependencies.fences());
     this.responder = new Responder(node, guard, dependencies.verified(), store.reads());
+    this.pasts = new LongPasts(dependencies.rules().vectorLimit());
     this.records =
-        new RecordCommands(store, dependencies, responder, VnodeExecutor::afterQueuedTasks);
-    this.removals = new Removals(store, dependencies, reader, guard, responder);
+        new RecordCommands(store, dependencies, pasts, responder, VnodeExecutor::afterQueuedTasks);
+    this.removals = new Removals(store, dependencies, reader, pasts, guard, responder);
     this.scans = new PartitionScans(store, scans, dependencies, guard, responder);
   }
 
@@ -135,7 +137,7 @@ public final class Vnode extends AbstractBehavior<Command> {
         .onMessage(GetLeaves.class, replying(reader::leaves))
         .onMessage(SyncMatching.class, by(removals::onSyncMatching))
         .onMessage(ReapTombstones.class, by(removals::onReapTombstones))
-        .onMessage(FindTombstones.class, replying(reader::tombstones))
+        .onMessage(FindTombstones.class, replying(find -> reader.tombstones(find, pasts)))
         .onMessage(Expire.class, by(removals::onExpire))
         .onMessage(ScrubEntries.class, by(scans::onScrubEntries))
         .onMessage(BuildIndexes.class, replying(this::onBuildIndexes))

@@ -86,7 +86,7 @@ final class Simulation {
 
   Simulation run(int steps) {
     for (int i = 0; i < steps; i++) step();
-    history.checkEveryPair(promise == Promise.EXACT, story);
+    history.checkEveryPair(promise == Promise.EXACT, VersionVector.EMPTY, story);
     return this;
   }
 

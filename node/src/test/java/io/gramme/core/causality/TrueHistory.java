@@ -102,13 +102,16 @@ public final class TrueHistory {
    * Checks that a version supersedes only what its client had read, and has a later time.
    *
    * @param exact whether it must also supersede all of that
+   * @param gone versions that no node stores any more, which it need not supersede
    */
-  public void checkEveryPair(boolean exact, List<String> story) {
+  public void checkEveryPair(boolean exact, VersionVector gone, List<String> story) {
     for (int a = 0; a < versions.size(); a++) {
       for (int b = 0; b < versions.size(); b++) {
         boolean hadSeen = seenByWriter.get(a).contains(b);
         boolean supersedes = versions.get(a).supersedes(versions.get(b));
-        if (exact ? supersedes != hadSeen : supersedes && !hadSeen)
+        if (exact && !gone.covers(versions.get(b).dot())
+            ? supersedes != hadSeen
+            : supersedes && !hadSeen)
           fail("%d had seen %d: %s, supersedes it: %s; %s", a, b, hadSeen, supersedes, story);
         int order = versions.get(a).time().compareTo(versions.get(b).time());
         if (order == 0 && !readByWriter.get(a).contains(b))

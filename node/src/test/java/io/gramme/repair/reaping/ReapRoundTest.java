@@ -2,6 +2,7 @@ package io.gramme.repair.reaping;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.core.causality.VersionVector;
 import io.gramme.core.machine.Step;
 import io.gramme.core.merkle.LeafEntry;
 import io.gramme.core.model.Key;
@@ -246,6 +247,24 @@ class ReapRoundTest {
     apply(isLost ? round.onFailure(BOB) : round.onDeadline());
     apply(round.onMarked());
     assertThat(effects).containsExactly(new Report(ReapEnding.NO_ANSWER, 0));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void provesSurplusOnlyIfNoHintHasAppeared(int hints) {
+    List<LeafEntry> surplus = List.of(LeafEntry.ofSurplus(CART.key(), VersionVector.EMPTY));
+    var plan = new ReapPlan(List.of(ANN), List.of(), List.of(new DeletedKey(surplus.get(0), 3)));
+    apply(ReapRound.begin(plan, Set.of(ANN)));
+    apply(round.onHints(ANN, 0));
+    apply(round.onRoots(ANN, Set.of(3)));
+    apply(round.onConfirmed(ANN, surplus));
+    apply(round.onMarked());
+    effects.clear();
+    apply(round.onDeadline());
+    apply(round.onConfirmed(ANN, List.of()));
+    apply(round.onHints(ANN, hints));
+    assertThat(effects).contains(new CountHints(ANN));
+    assertThat(effects.contains(new Reap(ANN, surplus))).isEqualTo(hints == 0);
   }
 
   private void confirmWithMarks() {

@@ -444,7 +444,7 @@ class HintBuffersTest {
   void countsPruningWhenHintHasLongPast() {
     start(1 << 20);
     VersionVector past = VersionVector.EMPTY;
-    for (int actor = 1; actor <= 22; actor++)
+    for (int actor = 1; actor <= 130; actor++)
       past = past.with(new Dot(actor, 1), new HybridTime(actor));
     createVersion("milk", past, POLICY);
     reply();

@@ -116,7 +116,7 @@ class VnodeTest extends VnodeFixture {
   @Test
   void countsEntriesPrunedFromPast() {
     VersionVector past = VersionVector.EMPTY;
-    for (int actor = 1; actor <= 23; actor++)
+    for (int actor = 1; actor <= 131; actor++)
       past = past.with(new Dot(actor, 1), HybridTime.ofMillis(actor));
     answerTo(create("milk", past));
     assertThat(stats.total(Metric.VECTOR_PRUNINGS)).isEqualTo(3);

@@ -44,12 +44,12 @@ final class SiblingHistory {
     void onSending(VersionVector itsPast) {
       past = itsPast;
       for (Version sibling : promised)
-        if (!hasLostDisk && isExact && !past.covers(sibling.dot()))
+        if (!hasLostDisk && !past.join(world.gone.of(key)).covers(sibling.dot()))
           throw broken("I7: a write has not seen the hidden sibling " + sibling.dot());
     }
 
     void onAcknowledged() {
-      if (hasLostDisk || !isExact) return;
+      if (hasLostDisk) return;
       world.count(event, promised.size());
       replacement = Optional.of(this);
     }
@@ -63,9 +63,6 @@ final class SiblingHistory {
   final Key key;
 
   private final World world;
-
-  /** Limit "Pruned vectors". */
-  private final boolean isExact;
 
   private final Set<Blob> sent = new HashSet<>();
 
@@ -86,7 +83,6 @@ final class SiblingHistory {
   SiblingHistory(World world, Key key) {
     this.world = world;
     this.key = key;
-    this.isExact = world.scenario.vectorsNameEverything();
   }
 
   /** Begins the write of a value that a later one will replace. Returns its acknowledgment. */
@@ -114,8 +110,9 @@ final class SiblingHistory {
 
   /** A coordinator has run a write with last-write-wins. */
   void onCreated(Siblings before, Siblings after) {
-    if (!isExact || before.seen().covers(after.seen())) return;
-    if (after.size() > 1 || !after.seen().covers(before.seen().withoutRequests()))
+    if (before.seen().covers(after.seen())) return;
+    if (after.size() > 1
+        || !after.seen().join(world.gone.of(key)).covers(before.seen().withoutRequests()))
       throw broken("I7: a write does not supersede the versions of its coordinator");
     if (sent.isEmpty() && before.size() > 1)
       world.count(BulkEvent.SIBLINGS_REPLACED_BY_BLIND_WRITES, before.size());

@@ -261,9 +261,8 @@ public final class ConditionClients implements Clients {
     }
     history.see(end);
     history.check(world.members.haveLostMajority() ? Optional.empty() : Optional.of(end));
-    // Limit "Pruned vectors".
-    if (history.rule == Reconciliation.KEEP_SIBLINGS && world.scenario.vectorsNameEverything())
-      new SiblingOrder(history, Optional.empty()).checkTransitive();
+    if (history.rule == Reconciliation.KEEP_SIBLINGS)
+      new SiblingOrder(history, Optional.empty()).checkTransitive(world.gone.of(history.key));
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.gramme.core.causality.Dot;
 import io.gramme.core.causality.Proposals;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
+import io.gramme.core.causality.VersionVector;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -96,12 +97,13 @@ record SiblingOrder(KeyHistory history, Optional<Siblings> end) {
    * replaced. Otherwise the order of the merges decides whether they are lost, which a history
    * seldom shows.
    */
-  void checkTransitive() {
+  void checkTransitive(VersionVector gone) {
     for (Version proposal : history.versions()) {
       if (!Proposals.isProposal(proposal)) continue;
       List<Version> replaced =
           history.versions().stream()
               .filter(it -> !Proposals.isProposal(it) && proposal.supersedes(it))
+              .filter(it -> !gone.covers(it.dot()))
               .toList();
       for (Version later : history.versions())
         if (later.supersedes(proposal) && !replaced.stream().allMatch(later::supersedes))

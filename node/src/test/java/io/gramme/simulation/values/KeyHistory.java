@@ -31,9 +31,6 @@ final class KeyHistory {
 
   private final Item item;
 
-  /** False under the limit "Pruned vectors". */
-  private final boolean vectorsNameEverything;
-
   private final TrueHistory history = new TrueHistory();
   private final RequestHistory requests;
   private final Optional<UpdateHistory> updates;
@@ -59,12 +56,10 @@ final class KeyHistory {
 
   private final Map<NodeId, Long> lastLossMillis = new HashMap<>();
 
-  KeyHistory(Item item, boolean vectorsNameEverything) {
+  KeyHistory(Item item) {
     this.item = item;
     this.requests = new RequestHistory(item);
     this.updates = item.type().map(UpdateHistory::new);
-    // The past of a convergent data type is never pruned.
-    this.vectorsNameEverything = vectorsNameEverything || updates.isPresent();
     for (Durability durability : Durability.values()) everStored.put(durability, new TreeMap<>());
   }
 
@@ -108,6 +103,11 @@ final class KeyHistory {
   /** The writes that a reaped tombstone had superseded, and those tombstones. */
   Events reaped() {
     return reaped;
+  }
+
+  /** The writes that a vector covers. */
+  Events claimedBy(VersionVector vector) {
+    return history.claimedBy(vector);
   }
 
   /** The numbers of these versions, for the trace. */
@@ -401,7 +401,7 @@ final class KeyHistory {
     if (updates.isPresent()) {
       Optional<String> wrong = updates.get().wrongValue(shown, dotsOf(known));
       if (wrong.isPresent()) throw broken("I8: " + holder + " shows " + wrong.get());
-    } else if (item.settings().keepsSiblings() && vectorsNameEverything) {
+    } else if (item.settings().keepsSiblings()) {
       requests.checkShown(
           holder, visible(shown), known.without(history.maximal(known)).and(reaped));
     } else {
@@ -437,7 +437,7 @@ final class KeyHistory {
   private void checkMaximal(String holder, Siblings siblings) {
     Events held = history.numbersOf(siblings);
     Events maximal = history.maximal(held);
-    if (vectorsNameEverything && !held.equals(maximal))
+    if (!held.equals(maximal))
       throw broken(
           "I2: " + holder + " holds " + held + ", of which the true siblings are " + maximal);
     if (!item.settings().keepsSiblings() && siblings.size() > 1)
@@ -455,9 +455,9 @@ final class KeyHistory {
   }
 
   /** Checks at the end that version vectors order each pair of writes correctly. */
-  void checkEveryPair() {
+  void checkEveryPair(VersionVector gone) {
     try {
-      history.checkEveryPair(vectorsNameEverything && item.settings().keepsSiblings(), List.of());
+      history.checkEveryPair(item.settings().keepsSiblings(), gone, List.of());
     } catch (AssertionError e) {
       throw broken("I2: " + e.getMessage());
     }

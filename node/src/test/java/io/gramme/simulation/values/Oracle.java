@@ -47,7 +47,7 @@ final class Oracle {
     this.cluster = cluster;
     this.world = cluster.world;
     for (Item item : cluster.scenario.items()) {
-      histories.add(new KeyHistory(item, world.scenario.vectorsNameEverything()));
+      histories.add(new KeyHistory(item));
       promises.add(new QueryPromise(cluster, of(item)));
     }
   }
@@ -287,6 +287,6 @@ final class Oracle {
       history.checkStored(replica.id + " at the end", held);
     }
     if (hasTombstone(item)) throw history.broken("I7: a tombstone is never reaped");
-    history.checkEveryPair();
+    history.checkEveryPair(world.gone.of(history.item().key()));
   }
 }

@@ -80,10 +80,8 @@ final class QueryPromise {
     return required;
   }
 
-  /** Limit "Pruned vectors": a removed value can stay as a sibling. */
   private void checkFound(int term, Events possible, Events stored, List<Events> removed) {
     if (possible.isEmpty()) throw broken("returns the term " + term + ", which no value has");
-    if (item.settings().keepsSiblings() && !cluster.world.scenario.vectorsNameEverything()) return;
     Events left = possible;
     for (int number : stored.toArray()) left = left.without(removed.get(number));
     if (left.isEmpty()) throw broken("returns the term " + term + ", which a write has removed");

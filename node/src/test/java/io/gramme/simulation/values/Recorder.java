@@ -210,6 +210,7 @@ final class Recorder implements Observer {
       for (LeafEntry entry : it.entries())
         cluster
             .itemOf(entry.key())
+            .filter(item -> !world.gone.isSurplus(entry))
             .ifPresent(
                 item ->
                     oracle.reap(

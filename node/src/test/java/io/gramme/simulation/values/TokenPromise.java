@@ -189,11 +189,10 @@ final class TokenPromise {
   }
 
   /**
-   * Whether the primaries can show the versions. A reaping leaves no trace, nor do "Pruned
-   * vectors".
+   * Whether the primaries can show the versions. A reaping leaves no trace, nor does a version that
+   * a past has lost.
    */
   private boolean areOnPrimaries() {
-    if (!cluster.world.scenario.vectorsNameEverything()) return false;
     List<NodeId> primaries =
         cluster
             .world
@@ -202,7 +201,8 @@ final class TokenPromise {
             .groups(item.partition(), item.settings().replicas())
             .get(0);
     Events stored = Oracle.inRecords(history, cluster.machines(primaries));
-    return stored.without(history.reaped()).containsAll(versions());
+    Events gone = history.claimedBy(cluster.world.gone.of(item.key()));
+    return stored.without(history.reaped()).without(gone).containsAll(versions());
   }
 
   /** Reads once more, after all faults and repairs. */

@@ -158,7 +158,8 @@ public interface MaintenanceProtocol {
   }
 
   /**
-   * A key whose versions are all tombstones.
+   * A key whose versions are all tombstones, or the {@linkplain LeafEntry#ofSurplus surplus} of a
+   * long past.
    *
    * @param replicas number of replicas that must store them before they can be reaped
    */

@@ -118,7 +118,7 @@ public final class RequestScope {
 
   /** The maximum number of writer ids in the past of a new version. */
   public int vectorLimit() {
-    return request.router().settings().rules().vectorLimit();
+    return request.router().settings().rules().pastLimit();
   }
 
   /** A way to send many commands at once. */
