@@ -102,6 +102,7 @@ final class ClusterActors {
             dependencies.view()::maxReplicas,
             node.wallMillis(),
             this::isJournalFull,
+            () -> dependencies.view().hints().mayHaveHints(),
             dependencies.directory().syncMarks()::of,
             new RingKeeperListener(
                 dependencies.view().reports(),

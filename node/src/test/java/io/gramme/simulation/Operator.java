@@ -37,12 +37,6 @@ public final class Operator {
   private final Members members;
   private final RandomSource random;
 
-  /**
-   * Row "any write": these stored no partition, so their leave has not waited for their hints. The
-   * plan warns.
-   */
-  private final Set<NodeId> leftWithoutTransfer = new HashSet<>();
-
   Operator(World world) {
     this.world = world;
     this.members = world.members;
@@ -163,8 +157,7 @@ public final class Operator {
     for (Machine each : members.all()) {
       if (!each.isInService() || each.isParticipant() || !members.areSettled()) continue;
       if (each.process().filter(it -> it.hints.areAllRefused()).isPresent()) {
-        if (leftWithoutTransfer.contains(each.id)) each.remove(false);
-        else each.retire();
+        each.retire();
         continue;
       }
       boolean isEmpty = !each.directory.records.disk.hasCopies() && !each.hasPendingHints();
@@ -241,8 +234,6 @@ public final class Operator {
       NodeId id = old.remove(0);
       next.remove(member(id));
       members.get(id).disks.onLeft();
-      if (author.ring().votingPartitionsOf(id).isEmpty()) leftWithoutTransfer.add(id);
-      else leftWithoutTransfer.remove(id);
       if (!id.equals(author.id)
           && !isBelowN()
           && removed.isEmpty()

@@ -141,7 +141,7 @@ public final class RingCommands {
   private static Action forceRemove() {
     return staging(
         "force-remove",
-        "Stages the removal of a dead member. The other replicas restore its data.",
+        "Stages the removal of a dead member. The other replicas restore its data. Writes that only it has are lost.",
         "force-remove n2",
         List.of(NODE),
         parsed -> NodeSession.document("change", "force-remove", "node", parsed.first()));

@@ -12,6 +12,8 @@ import io.gramme.cluster.ringstate.RingProtocol.Unconfirmed;
 import io.gramme.cluster.ringstate.RingProtocol.VersionDecided;
 import io.gramme.cluster.ringstate.RingRules.Decision;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingVersion;
 import io.gramme.core.ring.plan.MembershipPlan;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,6 +116,11 @@ final class Commits {
             built.commit().plan(),
             built.commit().force(),
             dependencies.wallMillis().getAsLong());
+    Optional<String> hints = undeliveredHints(state, built.plan().target());
+    if (hints.isPresent() && !built.commit().force()) {
+      built.commit().replyTo().tell(Refused.because(hints.get()));
+      return effects.none();
+    }
     Set<NodeId> candidates =
         built.plan().takeBack().map(it -> Set.of(it.node())).orElse(built.answering());
     Optional<Arbiter> other =
@@ -122,6 +129,18 @@ final class Commits {
     return other.isPresent() && decision instanceof RingRules.Accept accept
         ? propose(other.get(), accept.delta(), built.commit().replyTo())
         : journal.perform(state, decision, built.commit().replyTo(), RingKeeper::adopted);
+  }
+
+  /** If a join is taken back before any partition has settled, no transfer waits for the node. */
+  private Optional<String> undeliveredHints(RingState state, RingVersion next) {
+    NodeId self = dependencies.self().id();
+    boolean isDropped =
+        state.ring().orElseThrow().participants().contains(self)
+            && !Ring.of(next).participants().contains(self);
+    return isDropped && dependencies.mayHaveHints().getAsBoolean()
+        ? Optional.of(
+            self + " has hints, and would leave at once: commit again when it has delivered them")
+        : Optional.empty();
   }
 
   private Effect<EncodedRingDelta, RingState> propose(
@@ -142,7 +161,8 @@ final class Commits {
     var self = new Arbiter(dependencies.self().id());
     Consumer<String> reply = text -> proposal.replyTo().tell(new VersionDecided(text));
     Optional<String> objection =
-        self.objection(state, proposal, dependencies.wallMillis().getAsLong());
+        self.objection(state, proposal, dependencies.wallMillis().getAsLong())
+            .or(() -> undeliveredHints(state, proposal.page().decoded().versions().get(0)));
     if (objection.isPresent()) {
       reply.accept(objection.get());
       return effects.none();

@@ -109,6 +109,7 @@ public final class RingKeeper
    * @param maxReplicas returns the highest {@code n_val} of any bucket
    * @param wallMillis milliseconds since 1970
    * @param isDiskFull whether too little space is left for the journal
+   * @param mayHaveHints whether this node stores hints, or has not counted them yet
    * @param syncMarks returns the highest known sync mark of a data directory
    */
   public record Dependencies(
@@ -118,6 +119,7 @@ public final class RingKeeper
       IntSupplier maxReplicas,
       LongSupplier wallMillis,
       BooleanSupplier isDiskFull,
+      BooleanSupplier mayHaveHints,
       ToLongFunction<String> syncMarks,
       Listener listener) {}
 

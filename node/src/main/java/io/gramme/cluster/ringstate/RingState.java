@@ -133,7 +133,7 @@ public final class RingState {
   }
 
   /**
-   * The number of replicas that the next change fences; at most N while a node of 0.6.0 could own a
+   * The number of replicas that the next change fences; 0 while a node of 0.6.0 could own a
    * partition.
    *
    * @param maxReplicas the highest {@code n_val} of any bucket
@@ -142,7 +142,7 @@ public final class RingState {
     Set<NodeId> nodes = new TreeSet<>(addresses().entries().keySet());
     nodes.addAll(ring().orElseThrow().participants());
     nodes.remove(self);
-    return support().lacking(Feature.FURTHER_REPLICAS, nodes).isEmpty() ? maxReplicas : 1;
+    return support().lacking(Feature.FURTHER_REPLICAS, nodes).isEmpty() ? maxReplicas : 0;
   }
 
   /**

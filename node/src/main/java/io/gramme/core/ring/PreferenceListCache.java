@@ -3,6 +3,7 @@ package io.gramme.core.ring;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.claim.PreferenceOrder;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +20,7 @@ public final class PreferenceListCache {
   private final PreferenceOrder target;
   private final List<PreferenceOrder> origins;
   private final List<List<NodeId>> gaining;
+  private final Set<NodeId> oldReplicas = new HashSet<>();
   private final AtomicReferenceArray<List<NodeId>> targetLists;
   private final AtomicReferenceArray<List<NodeId>> originLists;
   private final AtomicReferenceArray<List<NodeId>> unitedLists;
@@ -34,6 +36,8 @@ public final class PreferenceListCache {
     List<List<NodeId>> all = new ArrayList<>(count);
     for (int p = 0; p < count; p++) all.add(moves(p) ? receiversOf(p) : List.of());
     this.gaining = List.copyOf(all);
+    for (int p = 0; p < count; p++)
+      if (moves(p)) oldReplicas.addAll(before(p).first(p, version.replicas()));
   }
 
   public boolean moves(int partition) {
@@ -47,7 +51,7 @@ public final class PreferenceListCache {
         before(partition).first(partition, n), target.first(partition, n), n, version.removed());
   }
 
-  /** If only further replicas change, the owner runs their transfer. */
+  /** If the first N nodes stay, the owner runs the transfer. */
   private List<NodeId> receiversOf(int partition) {
     List<NodeId> first = change(partition).gaining();
     return first.isEmpty() ? target.first(partition, 1) : first;
@@ -57,6 +61,11 @@ public final class PreferenceListCache {
   boolean ownerCollects(int partition) {
     ReplicaSetChange change = change(partition);
     return change.collects() || change.gaining().isEmpty();
+  }
+
+  /** Whether a node is among the first N of some moving partition before the change. */
+  boolean isOldReplica(NodeId node) {
+    return oldReplicas.contains(node);
   }
 
   List<NodeId> gaining(int partition) {

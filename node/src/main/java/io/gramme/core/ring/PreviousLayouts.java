@@ -5,10 +5,13 @@ import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.claim.PreferenceOrder;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * The layouts from which the partitions of a ring version move. Partitions that move in the same
@@ -53,25 +56,40 @@ public record PreviousLayouts(List<Layout> layouts, List<Integer> at) {
   }
 
   /**
-   * The previous layouts of a change to {@code target}. A partition moves only if a node gains keys
-   * of it.
+   * The previous layouts of a change to {@code target}. A partition moves if a node gains keys of
+   * it. Another one moves for a leaving node that these layouts would lack: a node takes part only
+   * while a partition moves from a layout that has it.
    *
    * @param layouts the layouts before the change
    * @param from the number of each partition's layout among {@code layouts}, counted from 0
    * @param replicas the highest number of replicas of any key, and at least N
    * @param removed nodes that no longer participate
+   * @param leaving nodes that must take part until they have delivered their hints
    */
   static PreviousLayouts leading(
-      Layout target, List<Layout> layouts, List<Integer> from, int replicas, Set<NodeId> removed) {
+      Layout target,
+      List<Layout> layouts,
+      List<Integer> from,
+      int replicas,
+      Set<NodeId> removed,
+      Set<NodeId> leaving) {
     PreferenceOrder after = target.order();
     List<PreferenceOrder> before = layouts.stream().map(Layout::order).toList();
+    BitSet moving = new BitSet();
+    for (int p = 0; p < from.size(); p++) {
+      List<NodeId> origin = before.get(from.get(p)).first(p, replicas);
+      var change = new ReplicaSetChange(origin, after.first(p, replicas), replicas, removed);
+      moving.set(p, !change.gaining().isEmpty());
+    }
+    for (NodeId node : leaving) {
+      IntPredicate hasNode = p -> layouts.get(from.get(p)).has(node);
+      if (moving.stream().noneMatch(hasNode))
+        IntStream.range(0, from.size()).filter(hasNode).findFirst().ifPresent(moving::set);
+    }
     List<Layout> used = new ArrayList<>();
     List<Integer> at = new ArrayList<>(from.size());
     for (int p = 0; p < from.size(); p++) {
-      List<NodeId> origin = before.get(from.get(p)).first(p, replicas);
-      ReplicaSetChange change =
-          new ReplicaSetChange(origin, after.first(p, replicas), replicas, removed);
-      if (change.gaining().isEmpty()) {
+      if (!moving.get(p)) {
         at.add(0);
         continue;
       }

@@ -366,6 +366,18 @@ public final class Ring {
     return departing.contains(node) || !participants.contains(node);
   }
 
+  /**
+   * The leaving nodes that a moving partition must fence although they store none of the partitions
+   * that move. A node confirms that fence only after it has delivered its hints.
+   */
+  public List<NodeId> leavingWithoutPartition(int partition) {
+    if (stage(partition) == Stage.SETTLED) return List.of();
+    return departing.stream()
+        .filter(node -> !base.lists().isOldReplica(node) && originList(partition).contains(node))
+        .sorted()
+        .toList();
+  }
+
   private boolean hasNoPendingPartition(NodeId node) {
     return IntStream.range(0, stages.length)
         .noneMatch(p -> stages[p] == Stage.PENDING && isPrimary(node, p, version().replicas()));
@@ -373,14 +385,16 @@ public final class Ring {
 
   /**
    * The participants without which some transfer cannot end: the old and the new replicas of the
-   * partitions that have not settled.
+   * partitions that have not settled, and the nodes that leave without a partition.
    *
    * @param n the highest number of replicas of any key
    */
   public Set<NodeId> awaited(int n) {
     Set<NodeId> awaited = new TreeSet<>();
-    for (int p = 0; p < stages.length; p++)
+    for (int p = 0; p < stages.length; p++) {
       if (stages[p] != Stage.SETTLED) awaited.addAll(replicaNodes(p, n));
+      awaited.addAll(leavingWithoutPartition(p));
+    }
     awaited.retainAll(participants);
     return awaited;
   }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -135,7 +136,7 @@ public record RingVersion(
    * The same for a ring whose buckets may have more replicas than its N.
    *
    * @param maxReplicas the highest {@code n_val}. A partition also moves if only its further
-   *     replicas change
+   *     replicas change. It is 0 while some node takes a partition for settled if its first N stay
    */
   public RingVersion next(
       NodeId author, long time, NewMembership newMembership, RingProgress soFar, int maxReplicas) {
@@ -153,8 +154,11 @@ public record RingVersion(
       from.add(
           now.stage(p) == Stage.SETTLED ? layouts.size() - 1 : previousLayouts.at().get(p) - 1);
     }
+    Set<NodeId> leaving = new TreeSet<>(maxReplicas == 0 ? Set.of() : now.participants());
+    leaving.removeIf(node -> target.has(node) || allRemoved.contains(node));
     PreviousLayouts next =
-        PreviousLayouts.leading(target, layouts, from, Math.max(replicas, maxReplicas), allRemoved);
+        PreviousLayouts.leading(
+            target, layouts, from, Math.max(replicas, maxReplicas), allRemoved, leaving);
     allRemoved.removeIf(node -> next.layouts().stream().noneMatch(layout -> layout.has(node)));
     return new RingVersion(
         epoch + 1,

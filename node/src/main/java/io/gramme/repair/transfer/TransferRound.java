@@ -131,7 +131,8 @@ sealed interface TransferRound {
    * @param holders the old replicas that still participate in the ring, in the order of the old
    *     preference list
    * @param further the participants behind the first N that store keys of a higher {@code n_val},
-   *     before or after the change. The fence keeps a new one from cleaning up by its old ring
+   *     before or after the change. The fence keeps a new one from cleaning up by its old ring.
+   *     Also the nodes that leave without a partition, whose fence waits for their hints
    */
   record Plan(NodeId self, List<NodeId> holders, List<NodeId> further, TransferSettings settings) {
 
@@ -154,8 +155,10 @@ sealed interface TransferRound {
               .filter(ring.participants()::contains)
               .toList();
       List<NodeId> further =
-          Stream.of(ring.originList(partition), ring.targetList(partition))
-              .flatMap(list -> list.stream().limit(maxReplicas).skip(n))
+          Stream.concat(
+                  Stream.of(ring.originList(partition), ring.targetList(partition))
+                      .flatMap(list -> list.stream().limit(maxReplicas).skip(n)),
+                  ring.leavingWithoutPartition(partition).stream())
               .filter(ring.participants()::contains)
               .distinct()
               .toList();

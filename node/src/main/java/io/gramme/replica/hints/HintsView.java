@@ -56,6 +56,11 @@ public record HintsView(
     return targets.values().stream().mapToLong(Target::hints).sum();
   }
 
+  /** Whether this node stores hints, or still counts those of earlier starts. */
+  public boolean mayHaveHints() {
+    return isCounting || hints() > 0;
+  }
+
   /** Whether this node stores hints for a member, or still counts those of earlier starts. */
   public boolean mayHaveHintsFor(NodeId member) {
     return isCounting || targets.getOrDefault(member, Target.NONE).hints() > 0;

@@ -5,7 +5,6 @@ import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingVersion;
 import io.gramme.core.ring.plan.PlanProblem;
 import io.gramme.request.coordination.forecast.NodeConditions;
-import io.gramme.service.overview.BucketQuorums.Entry;
 import io.gramme.service.overview.findings.FailingRequests;
 import io.gramme.service.overview.findings.Names;
 import java.util.ArrayList;
@@ -82,13 +81,13 @@ public record BucketRisks(Ring now, RingVersion target, BucketQuorums quorums) {
     int after = target.members().size();
     boolean isAtRisk =
         after >= 3 && after <= target.replicas() - 2 && after < now.version().members().size();
-    if (!isAtRisk || quorums.entries().stream().noneMatch(Entry::isConsistent)) return;
+    if (!isAtRisk) return;
     problems.add(
         new PlanProblem(
             PlanProblem.Kind.QUORUM,
-            "consistent keys have %d replicas, and need at least %d members to keep every write: add a member first"
+            "conditional and consistent writes have %d voters, and need at least %d members to keep every write: add a member first"
                 .formatted(target.replicas(), target.replicas() - 1),
-            "consistent keys can return to older values"));
+            "keys with conditional or consistent writes can return to older values"));
   }
 
   private FailingRequests failingWhenSettled(RingVersion version) {

@@ -15,7 +15,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Where a change of the ring ends the guarantee of consistent types, or interrupts them.
+ * Where a change of the ring ends the guarantee of consistent types and conditional writes, or
+ * interrupts consistent types.
  *
  * @param now the current ring
  * @param types the names of the consistent types
@@ -28,13 +29,8 @@ record ConsistentRisks(
       "acknowledged writes can be lost, two conditional writes can both succeed, and revisions can"
           + " repeat";
 
-  /**
-   * The plan with the problem and the warnings of consistent types. Without one, the loss of a
-   * majority is a warning: ordinary buckets accept the loss of writes that the removed nodes had
-   * alone.
-   */
+  /** The plan with the problem and the warning. */
   MembershipPlan checked() {
-    if (types.isEmpty()) return certainLoss().map(plan::withWarning).orElse(plan);
     return interruption()
         .map(plan::withWarning)
         .orElse(plan)
@@ -50,7 +46,6 @@ record ConsistentRisks(
 
   /** The problem if the nodes that remain can lack a write that a majority has acknowledged. */
   Optional<PlanProblem> lostMajority() {
-    if (types.isEmpty()) return Optional.empty();
     return certainLoss()
         .or(this::possibleLoss)
         .or(this::lossOfEarlierWrites)
@@ -61,6 +56,7 @@ record ConsistentRisks(
    * The joint stage needs a majority of the target's replicas, and the new ones enrol during it.
    */
   private Optional<String> interruption() {
+    if (types.isEmpty()) return Optional.empty();
     Ring next = Ring.of(plan.target());
     long partitions =
         IntStream.range(0, next.partitions()).filter(it -> needsNewVotes(next, it)).count();

@@ -11,6 +11,7 @@ import io.gramme.cluster.tls.NodeTls;
 import io.gramme.config.NodeSettings.NewRingSettings;
 import io.gramme.core.model.Endpoint;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.plan.Change;
 import io.gramme.core.ring.plan.MembershipPlan;
@@ -34,6 +35,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Scheduler;
 
@@ -41,6 +43,9 @@ import org.apache.pekko.actor.typed.Scheduler;
 public final class RingAdminService implements RingAdmin {
 
   static final String NEXT = "next, on any member: plan, then commit";
+
+  private static final String PRICE =
+      ". If the old node is down at the commit, the writes that only its disk has are lost";
 
   private static final String ROTATE =
       ". The old disk can keep the ring key. If others can get it, then run: "
@@ -239,8 +244,9 @@ public final class RingAdminService implements RingAdmin {
         canLoseNode(change)
             && dependencies.view().tls().flatMap(tls -> tls.certificates().signer()).isPresent();
     return new Confirmation(
-        "%sstaged: %s; nothing moves yet; %s%s"
-            .formatted(warning, change, NEXT, leavesKey ? ROTATE : ""));
+        "%sstaged: %s; nothing moves yet; %s%s%s"
+            .formatted(
+                warning, change, NEXT, canLoseNode(change) ? PRICE : "", leavesKey ? ROTATE : ""));
   }
 
   @Override
@@ -269,10 +275,16 @@ public final class RingAdminService implements RingAdmin {
   private CompletionStage<PlanChecks> checks() {
     BucketCatalog catalog = catalog();
     CompletionStage<Map<NodeId, Set<Integer>>> withoutVote =
-        catalog.hasConsistentTypes()
+        catalog.hasConsistentTypes() || dependencies.view().writesFormat6()
             ? dependencies.withoutVote().get()
-            : CompletableFuture.completedStage(Map.of());
+            : CompletableFuture.completedStage(withoutEnrolment());
     return withoutVote.thenApply(votes -> new PlanChecks(dependencies.view(), catalog, votes));
+  }
+
+  /** No replica needs a vote yet, so none lacks one. */
+  private Map<NodeId, Set<Integer>> withoutEnrolment() {
+    return dependencies.view().ring().map(Ring::participants).orElse(Set.of()).stream()
+        .collect(Collectors.toMap(node -> node, node -> Set.of()));
   }
 
   private static MembershipPlan planOf(RingProtocol.Outcome planned) {

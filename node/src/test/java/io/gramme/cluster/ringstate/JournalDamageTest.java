@@ -211,6 +211,7 @@ class JournalDamageTest {
                       () -> 1,
                       System::currentTimeMillis,
                       () -> false,
+                      () -> false,
                       directory -> 0,
                       new SilentListeners.OfRingKeeper() {
                         @Override

@@ -212,6 +212,7 @@ class JournalErrorsTest {
                 () -> 1,
                 () -> 1_000,
                 isDiskFull::get,
+                () -> false,
                 directory -> 0,
                 new SilentListeners.OfRingKeeper())));
   }

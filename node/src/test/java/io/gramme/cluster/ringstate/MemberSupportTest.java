@@ -66,7 +66,7 @@ class MemberSupportTest {
   @Test
   void fencesFurtherReplicasOnlyWhenAllMembersSupportIt() {
     RingState bob = probed(FOUNDED, answer(BOB, 1, FormatVersions.OURS));
-    assertThat(probed(bob, answer(CAT, 1, EARLIER)).fencedReplicas(ANN, 5)).isOne();
+    assertThat(probed(bob, answer(CAT, 1, EARLIER)).fencedReplicas(ANN, 5)).isZero();
     assertThat(probed(bob, answer(CAT, 1, FormatVersions.OURS)).fencedReplicas(ANN, 5))
         .isEqualTo(5);
   }

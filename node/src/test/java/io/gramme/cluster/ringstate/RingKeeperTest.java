@@ -403,6 +403,7 @@ class RingKeeperTest {
                 () -> 1,
                 () -> 1_000,
                 () -> false,
+                () -> false,
                 directory -> 0,
                 new SilentListeners.OfRingKeeper() {
                   @Override

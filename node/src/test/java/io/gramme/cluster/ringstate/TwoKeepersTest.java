@@ -90,6 +90,28 @@ class TwoKeepersTest {
   /** Ann is the lowest member, but only bob knows whether his transfers have ended. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  void takesJoinBackOnlyAfterNewNodeHasDeliveredItsHints(boolean isAtBob) {
+    RingState alone = Nodes.founded(ANN);
+    Ring first = alone.ring().orElseThrow();
+    RingVersion joined =
+        first.version().next(ANN, 1, List.of(Member.of(ANN), Member.of(BOB)), first.progress());
+    AddressBook address = AddressBook.EMPTY.with(BOB, descriptor(BOB, 1).address());
+    adopt(alone.merge(RingDelta.about(alone.root()).with(joined).with(address)));
+    Host planner = isAtBob ? bob : ann;
+    RingId plan = planner.plan(new Change.Leave(BOB));
+    bob.hasHints = true;
+    planner.commit(plan);
+    assertThat(planner.client.expectMessageClass(RingProtocol.Refused.class).reasons())
+        .singleElement()
+        .asString()
+        .contains("has hints");
+    bob.hasHints = false;
+    planner.commit(plan);
+    planner.client.expectMessageClass(RingAdopted.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
   void takesJoinBackUnlessNewNodeCompletesTransferAfterItsReport(boolean isAtBob) {
     RingState alone = Nodes.founded(ANN);
     Ring first = alone.ring().orElseThrow();
@@ -179,6 +201,7 @@ class TwoKeepersTest {
     private final CompletableFuture<ActorRef<RingGossip.Command>> gossip =
         new CompletableFuture<>();
     final AtomicInteger reportsAsked = new AtomicInteger();
+    volatile boolean hasHints;
     volatile CompletableFuture<StorageReport> reports =
         CompletableFuture.completedFuture(StorageReport.NONE);
     volatile RingState state = RingState.BLANK;
@@ -210,6 +233,7 @@ class TwoKeepersTest {
                       () -> 1,
                       () -> 1_000,
                       () -> false,
+                      () -> hasHints,
                       directory -> 0,
                       new SilentListeners.OfRingKeeper() {
                         @Override

@@ -25,8 +25,8 @@ class FurtherReplicasTest {
   }
 
   @Test
-  void movesNothingWhenNoBucketHasFurtherReplicas() {
-    assertThat(afterLeave(2).isSettled()).isTrue();
+  void movesNothingUntilAllMembersSupportIt() {
+    assertThat(afterLeave(0).isSettled()).isTrue();
   }
 
   @Test

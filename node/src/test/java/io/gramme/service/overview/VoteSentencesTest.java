@@ -179,8 +179,6 @@ class VoteSentencesTest {
   void planObjectsWhenMajorityOfRemainingMembersCanMissWrite() {
     Ring five = Ring.of(RingVersion.first(members("ann", "bob", "cat", "dan", "eve"), 16, 5));
     Overviews overviews = new Overviews(five);
-    assertThat(risks(overviews, "ann", "bob", "cat")).isEmpty();
-    overviews.with(Scope.ofType("names"), BucketProperties.ownOfConsistent(5));
     assertThat(risks(overviews, "ann", "bob", "cat")).contains("can return to older values");
     assertThat(risks(overviews, "ann", "bob", "cat", "dan")).isEmpty();
     assertThat(risks(three, "ann")).isEmpty();

@@ -92,12 +92,11 @@ class ConsistentRisksTest {
   }
 
   @Test
-  void onlyWarnsOfRemovedMajorityWithoutConsistentType() {
+  void objectsToRemovedMajorityWithoutConsistentType() {
     Plan plan =
         plan(List.of(), List.of(ANN), new Change.ForceRemove(BOB), new Change.ForceRemove(CAT));
 
-    assertThat(plan.refusals()).isEmpty();
-    assertThat(plan.warnings())
+    assertThat(plan.refusals())
         .anyMatch(it -> it.startsWith("conditional writes would lose their"));
   }
 

@@ -23,7 +23,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 
 /**
  * Applies staged changes to a membership, one by one. It skips an invalid change and adds a {@link
@@ -60,11 +59,6 @@ final class MembershipBuilder implements Change.Visitor {
 
   List<String> warnings() {
     List<String> all = new ArrayList<>(warnings);
-    for (Member member : now.version().members())
-      if (leavesWithoutTransfer(member.id()))
-        all.add(
-            member.id()
-                + " stores no partition, so its leave does not wait for its hints, and the ring can refuse them later. Make sure that it has none");
     lostZones().ifPresent(all::add);
     boolean hasZones = !zonesOf(members.values()).isEmpty();
     for (Member member : members.values())
@@ -73,13 +67,6 @@ final class MembershipBuilder implements Change.Visitor {
             member.id()
                 + " has no zone, unlike other members, and so counts as outside their zones: set its gramme.node.zone, restart it, and stage the change again");
     return all;
-  }
-
-  private boolean leavesWithoutTransfer(NodeId node) {
-    return !members.containsKey(node)
-        && !removed.contains(node)
-        && IntStream.range(0, now.partitions())
-            .noneMatch(p -> now.groups(p, now.version().replicas()).get(0).contains(node));
   }
 
   /** A zone that only changes its name is not given up. */

@@ -41,6 +41,7 @@ record PlanChecks(
     lastCopies(all);
     for (NodeId node : expected()) reachability(node, all);
     stillMoving(all);
+    undeliveredHints(all);
     for (PlacementViolation violation : target.violations()) placement(violation, all);
     for (Member member : target.members()) headroom(member.id(), all);
     return List.copyOf(all);
@@ -67,6 +68,24 @@ record PlanChecks(
                   + named(orphaned, "partition")
                   + " would be lost: bring back one of these nodes or its disk",
               "all keys of these partitions are lost"));
+  }
+
+  /**
+   * A leave waits for hints only while some partition moves from a layout with that node. The node
+   * of a {@link TakeBack} stores the plan first, and refuses it while it has hints.
+   */
+  private void undeliveredHints(List<PlanProblem> all) {
+    if (isTakeBack) return;
+    Set<NodeId> dropped = expected();
+    dropped.removeAll(Ring.of(target).participants());
+    for (NodeId node : dropped)
+      all.add(
+          new PlanProblem(
+              Kind.HINTS,
+              node
+                  + " stores no partition, and no transfer could wait for its hints: finish the"
+                  + " upgrade or the transfers first, or force the plan when it has no hints",
+              "acknowledged writes that only the hints of " + node + " contain can be lost"));
   }
 
   private void reachability(NodeId node, List<PlanProblem> all) {

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param reports by node, for every node that answered: participants and joining nodes
  * @param bytesPerSecond the recent transfer rate of one node that gained partitions; 0 if unknown
  * @param fencedReplicas the highest {@code n_val} whose replicas the change fences, if it exceeds
- *     the ring's N
+ *     the ring's N; 0 if only the first N replicas can make a partition move
  */
 public record PlanInputs(
     SortedMap<NodeId, Report> reports, double bytesPerSecond, int fencedReplicas) {

@@ -33,6 +33,9 @@ public record PlanProblem(Kind kind, String message, String risk) {
     STILL_MOVING(true),
     /** A reachable member would be removed without a transfer. */
     STILL_ANSWERS(true),
+    /** A node would leave before it has delivered its hints. */
+    HINTS(true),
+
     /** All replicas of a partition would be lost. */
     LAST_COPIES(true),
     /** The target breaks a placement rule that another assignment could keep. */

@@ -82,18 +82,17 @@ class MembershipPlanTest {
   }
 
   @Test
-  void warnsOfHintsOnlyIfLeavingNodeStoresNoPartition() {
+  void awaitsNodeThatLeavesWithoutPartitionOrObjects() {
     Ring ring = Ring.of(RingVersion.first(Memberships.of("ann", "bob", "cat", "dan"), 1, 3));
-    List<NodeId> order = ring.preferenceList(0);
+    NodeId last = ring.preferenceList(0).get(3);
+    List<Change> leave = List.of(new Change.Leave(last));
 
-    assertThat(
-            MembershipPlan.of(ring, List.of(new Change.Leave(order.get(2))), all(ring)).warnings())
-        .isEmpty();
-    assertThat(
-            MembershipPlan.of(ring, List.of(new Change.Leave(order.get(3))), all(ring)).warnings())
-        .singleElement()
-        .asString()
-        .contains("does not wait for its hints");
+    Ring next = Ring.of(MembershipPlan.of(ring, leave, all(ring)).commit(last, 1, false));
+    assertThat(next.isLeaving(last)).isTrue();
+    assertThat(next.leavingWithoutPartition(0)).containsExactly(last);
+    assertThat(next.awaited(3)).contains(last);
+    var duringUpgrade = new PlanInputs(all(ring).reports(), 0, 0);
+    assertThat(kinds(MembershipPlan.of(ring, leave, duringUpgrade))).containsExactly(Kind.HINTS);
   }
 
   @Test
@@ -316,8 +315,7 @@ class MembershipPlanTest {
     assertThat(kinds(planOf(joining, new Leave(GUS)))).isEmpty();
     assertThat(kinds(planOf(joining, new Replace(GUS, Member.of(HAL))))).isEmpty();
     assertThat(kinds(planOf(growing, new Capacity(FAY, 100)))).isEmpty();
-    assertThat(planOf(joining, new Leave(GUS)).warnings())
-        .anyMatch(it -> it.contains("does not wait for its hints"));
+    assertThat(Ring.of(planOf(joining, new Leave(GUS)).target()).awaited(3)).contains(GUS);
   }
 
   @Test
