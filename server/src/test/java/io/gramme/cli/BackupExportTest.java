@@ -55,7 +55,7 @@ class BackupExportTest {
     ring.stop(EVE);
     contents.write(ring, 120);
     writeKinds("second");
-    ring.configure("/buckets/former-siblings", "'allow_mult':false");
+    ring.forceSiblings("/buckets/former-siblings", false);
     ring.backUp(run);
     ring.start(EVE);
     ring.awaitSettled();
@@ -74,7 +74,7 @@ class BackupExportTest {
     ring.createType("single", "'n_val':1");
     ring.configure("/buckets/people", "'gramme_indexes':{'city_bin':'/city'}");
     ring.configure("/buckets/queue", "'gramme_expires_in':60");
-    ring.configure("/buckets/former-siblings", "'allow_mult':true");
+    ring.forceSiblings("/buckets/former-siblings", true);
     ring.change(put(SESSION, "open").with(LIFETIME, "5000"));
   }
 

@@ -197,16 +197,16 @@ class FieldQueriesTest {
 
   @Test
   void queriesFollowReadsWhenBucketStopsAndBeginsAllowingSiblings() throws Exception {
-    ring.configure("/buckets/tickets", "'allow_mult':true");
+    ring.forceSiblings("/buckets/tickets", true);
     run("index add tickets state_bin /state");
     for (String state : List.of("open", "closed"))
       ring.change(LocalRing.json("PUT", "/buckets/tickets/keys/t", "{'state':'" + state + "'}"));
 
-    ring.configure("/buckets/tickets", "'allow_mult':false");
+    ring.forceSiblings("/buckets/tickets", false);
     assertThat(run("query tickets state_bin a z --terms").out()).isEqualTo("closed\tt\n");
     assertThat(run("query tickets state_bin open --values").exit()).isZero();
 
-    ring.configure("/buckets/tickets", "'allow_mult':true");
+    ring.forceSiblings("/buckets/tickets", true);
     assertThat(run("query tickets state_bin a z --count").out()).isEqualTo("2\n");
   }
 

@@ -196,6 +196,11 @@ public final class LocalRing {
     change(json("POST", "/types/" + type, "{'props':{" + properties + "}}"));
   }
 
+  /** Turns the siblings of a type or bucket on or off, also if it has keys. */
+  public void forceSiblings(String path, boolean areKept) throws NodeUnreachableException {
+    change(json("PUT", path + "/props?force=true", "{'props':{'allow_mult':" + areKept + "}}"));
+  }
+
   /** Changes the properties of a type or bucket, like {@link #createType}. */
   public void configure(String path, String properties) throws NodeUnreachableException {
     change(json("PUT", path + "/props", "{'props':{" + properties + "}}"));

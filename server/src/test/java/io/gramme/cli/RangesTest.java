@@ -190,7 +190,7 @@ class RangesTest {
     String context = ring.get(path + "/keys/behind").context();
     ring.change(put(behindTombstone, "hidden"));
     ring.change(ObjectRequest.of("DELETE", behindTombstone).with("X-Riak-Vclock", context));
-    ring.configure(path, "'allow_mult':false");
+    ring.forceSiblings(path, false);
 
     // Without the confirmation of its deletes, the command must not succeed.
     Network network =
@@ -222,10 +222,10 @@ class RangesTest {
     String path = "/types/siblings/buckets/replaced";
     fill("siblings", "replaced");
     for (int key = 0; key < 10; key++) ring.change(put(path + "/keys/k" + key + "?w=all", "later"));
-    ring.configure(path, "'allow_mult':false");
+    ring.forceSiblings(path, false);
     // One key takes a read of its own, and more take a bulk read.
     for (int keys : new int[] {1, 10}) overwrite("siblings", "replaced", IntStream.range(0, keys));
-    ring.configure(path, "'allow_mult':true");
+    ring.forceSiblings(path, true);
     for (int key = 0; key < 10; key++)
       assertThat(ring.get(path + "/keys/k" + key).text()).isEqualTo("{\"id\":\"k%d\"}", key);
   }

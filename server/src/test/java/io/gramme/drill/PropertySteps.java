@@ -45,6 +45,7 @@ final class PropertySteps {
 
   static void set(Scene scene, Bucket bucket, Map<String, String> properties) {
     StringJoiner words = new StringJoiner(" ");
+    if (properties.containsKey("allow_mult")) words.add("--force");
     new TreeMap<>(properties).forEach((name, value) -> words.add(name + "=" + value));
     scene.atRing("props %s %s", bucket.words(), words).requireDone();
     properties.forEach((name, value) -> scene.model().set(bucket, name, value));

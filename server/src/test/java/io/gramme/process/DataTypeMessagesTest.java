@@ -244,7 +244,8 @@ class DataTypeMessagesTest {
     String change = "{\"props\":{" + properties + "}}";
     var request =
         HttpRequest.newBuilder(
-                URI.create("http://%s/buckets/%s/props".formatted(node.address(), bucket)))
+                URI.create(
+                    "http://%s/buckets/%s/props?force=true".formatted(node.address(), bucket)))
             .header("Content-Type", "application/json")
             .PUT(BodyPublishers.ofString(change));
     assertThat(HTTP.send(request.build(), BodyHandlers.discarding()).statusCode()).isEqualTo(204);

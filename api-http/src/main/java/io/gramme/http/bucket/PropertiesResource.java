@@ -14,6 +14,7 @@ import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Warnings;
 import io.gramme.service.data.Buckets;
+import io.gramme.service.listing.Listing;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,8 +40,8 @@ public final class PropertiesResource {
   private final PropertyChanges changes;
   private final Limits limits;
 
-  public PropertiesResource(Buckets buckets, Limits limits) {
-    this.changes = new PropertyChanges(buckets, limits);
+  public PropertiesResource(Buckets buckets, Listing listing, Limits limits) {
+    this.changes = new PropertyChanges(buckets, listing, limits);
     this.limits = limits;
   }
 
@@ -54,7 +55,7 @@ public final class PropertiesResource {
     return switch (request.method()) {
       case "GET", "HEAD" -> read(shown(path, properties));
       case "PUT" -> change(request, path, properties);
-      case "DELETE" -> response(changes.reset(path.toBucket()));
+      case "DELETE" -> response(changes.reset(path.toBucket(), isForced(request)));
       default -> DeferredResponse.now(Response.notAllowed(request, METHODS));
     };
   }
@@ -136,7 +137,11 @@ public final class PropertiesResource {
       if (!FIELDS.contains(name))
         return DeferredResponse.now(
             Response.text(400, new Excerpt(name) + " has no effect: it stands outside of props\n"));
-    return response(store.apply(new PropertyChange(change.get())));
+    return response(store.apply(new PropertyChange(change.get(), false, isForced(request))));
+  }
+
+  private static boolean isForced(Request request) {
+    return request.query().has("force", "true");
   }
 
   private static DeferredResponse response(CompletionStage<PropertyOutcome> outcome) {

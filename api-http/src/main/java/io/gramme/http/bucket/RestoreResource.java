@@ -1,5 +1,6 @@
 package io.gramme.http.bucket;
 
+import io.gramme.api.buckets.KeySearch;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.model.Bucket;
 import io.gramme.documents.KeyPresence;
@@ -14,8 +15,6 @@ import io.gramme.service.listing.Listing;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
@@ -125,23 +124,10 @@ public final class RestoreResource {
   /** Calls the action only if it is certain whether the subject has keys. */
   private DeferredResponse afterSearch(
       Subject subject, Function<Boolean, DeferredResponse> action) {
-    long deadlineNanos = System.nanoTime() + SEARCH_TIMEOUT.toNanos();
     return new DeferredResponse.LaterAny(
-        search(subject.listed(), Listing.Position.START, deadlineNanos)
+        new KeySearch(listing, subject.listed())
+            .run(SEARCH_TIMEOUT)
             .thenApply(outcome -> response(outcome, action)));
-  }
-
-  /** Reads pages until one has a name, or ends the listing. */
-  private CompletionStage<Listing.Outcome> search(
-      Listing.Subject subject, Listing.Position from, long deadlineNanos) {
-    Duration left = Duration.ofNanos(Math.max(1, deadlineNanos - System.nanoTime()));
-    return listing
-        .page(subject, from, 1, left)
-        .thenCompose(
-            outcome ->
-                outcome instanceof Listing.Page page && page.names().isEmpty() && !page.isEnd()
-                    ? search(subject, page.next(), deadlineNanos)
-                    : CompletableFuture.completedStage(outcome));
   }
 
   private static DeferredResponse response(

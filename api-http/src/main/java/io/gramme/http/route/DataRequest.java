@@ -158,7 +158,7 @@ record DataRequest(Request request, Resources to, AuditedRequests audited) {
   private IndexesResource indexes() {
     return new IndexesResource(
         to.services().indexBuilds(),
-        new PropertyChanges(to.services().buckets(), to.keys().limits()));
+        new PropertyChanges(to.services().buckets(), to.services().listing(), to.keys().limits()));
   }
 
   private DeferredResponse oldBucket(BucketPath path, BucketProperties props) {

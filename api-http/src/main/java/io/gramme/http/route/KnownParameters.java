@@ -36,7 +36,7 @@ record KnownParameters(Set<String> names) {
   private static final KnownParameters OF_INCREMENT = OF_KEY.and("returnvalue");
   private static final KnownParameters OF_BATCH = OF_DELETE.without("token");
   private static final KnownParameters OF_LIST = OF_DATA.and("quorum max continuation");
-  private static final KnownParameters OF_PROPERTIES = OF_DATA.and("props");
+  private static final KnownParameters OF_PROPERTIES = OF_DATA.and("props force");
   private static final KnownParameters OF_QUERY =
       OF_DATA
           .and("r quorum order max_results continuation return_terms term_regex pagination_sort")
@@ -61,6 +61,8 @@ record KnownParameters(Set<String> names) {
           "encoded",
           FLAG,
           "quorum",
+          FLAG,
+          "force",
           FLAG,
           "confirm",
           FLAG,

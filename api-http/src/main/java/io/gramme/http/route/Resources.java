@@ -68,7 +68,8 @@ public record Resources(
       boolean hasPage,
       Limits limits,
       MemoryBudget memory) {
-    PropertiesResource properties = new PropertiesResource(services.buckets(), limits);
+    PropertiesResource properties =
+        new PropertiesResource(services.buckets(), services.listing(), limits);
     TypesResource types = new TypesResource(services.buckets(), properties);
     KeyWindows windows = new KeyWindows(memory.responses());
     return new Resources(

@@ -45,7 +45,7 @@ public record PropertyRequests(Call call) {
 
   /** Code 29. */
   public CompletionStage<Reply> resetBucket(BucketRequest request) throws RejectedException {
-    return changes().reset(bucket(request).bucket()).thenApply(PropertyRequests::reply);
+    return changes().reset(bucket(request).bucket(), false).thenApply(PropertyRequests::reply);
   }
 
   /** Code 31. */
@@ -114,6 +114,6 @@ public record PropertyRequests(Call call) {
   }
 
   private PropertyChanges changes() {
-    return new PropertyChanges(buckets(), call.limits());
+    return new PropertyChanges(buckets(), call.services().listing(), call.limits());
   }
 }

@@ -10,8 +10,9 @@ import java.util.Map;
  *
  * @param values JSON values by name; they are not checked yet, and can be null
  * @param isCopy whether an import or a restore brings the values from another ring
+ * @param isForced whether the client accepts the price of a {@link SiblingsSwitch}
  */
-public record PropertyChange(Map<String, Object> values, boolean isCopy) {
+public record PropertyChange(Map<String, Object> values, boolean isCopy, boolean isForced) {
 
   /** Riak accepts these flags also as a text in any case, and as an integer. */
   private static final List<String> FLAGS_OF_RIAK =
@@ -28,12 +29,12 @@ public record PropertyChange(Map<String, Object> values, boolean isCopy) {
   }
 
   public PropertyChange(Map<String, Object> values) {
-    this(values, false);
+    this(values, false, false);
   }
 
-  /** This change as a part of an import or a restore. */
+  /** This change as a part of an import or a restore, which has found no keys there. */
   public PropertyChange asCopy() {
-    return new PropertyChange(values, true);
+    return new PropertyChange(values, true, true);
   }
 
   /** The boolean that a value states, or else the value. */

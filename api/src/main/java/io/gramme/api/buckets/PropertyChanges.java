@@ -22,6 +22,7 @@ import io.gramme.core.model.DataType;
 import io.gramme.core.model.Excerpt;
 import io.gramme.core.model.RequestFailure;
 import io.gramme.service.data.Buckets;
+import io.gramme.service.listing.Listing;
 import io.gramme.service.ring.ExtraReplicas;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * Checks changes of properties, and stores them. The log and the outcome name what a change ends.
  * Thread-safe.
  */
-public record PropertyChanges(Buckets buckets, Limits limits) {
+public record PropertyChanges(Buckets buckets, Listing listing, Limits limits) {
 
   private static final Logger LOG = LoggerFactory.getLogger(PropertyChanges.class);
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -62,7 +64,15 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
   public CompletionStage<PropertyOutcome> change(
       Bucket bucket, BucketProperties before, PropertyChange change) {
     return checked(
-        subject(bucket), before, change, false, values -> stored(buckets.change(bucket, values)));
+        subject(bucket),
+        before,
+        change,
+        false,
+        values ->
+            unlessRefused(
+                SiblingsSwitch.of(bucket, before, before.with(change.values()), buckets),
+                change.isForced(),
+                () -> stored(buckets.change(bucket, values))));
   }
 
   /** Declares one index of a bucket, or changes its field. */
@@ -82,13 +92,23 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
     return warned(stored(buckets.change(bucket, change)), subject(bucket), List.of());
   }
 
-  /** Resets a bucket to the properties of its type. */
-  public CompletionStage<PropertyOutcome> reset(Bucket bucket) {
+  /**
+   * Resets a bucket to the properties of its type.
+   *
+   * @param isForced as in a {@link PropertyChange}
+   */
+  public CompletionStage<PropertyOutcome> reset(Bucket bucket, boolean isForced) {
     BucketProperties before = buckets.of(bucket).orElseThrow();
     BucketProperties after = buckets.ofType(bucket.type()).orElseThrow();
     List<String> losses = losses(before, after, false);
     if (after.durability() != before.durability()) crashLoss(after).ifPresent(losses::add);
-    return warned(stored(buckets.reset(bucket)), subject(bucket), losses);
+    return warned(
+        unlessRefused(
+            SiblingsSwitch.of(bucket, before, after, buckets),
+            isForced,
+            () -> stored(buckets.reset(bucket))),
+        subject(bucket),
+        losses);
   }
 
   /**
@@ -99,7 +119,22 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
   public CompletionStage<PropertyOutcome> changeType(
       String type, BucketProperties before, PropertyChange change) {
     return checked(
-        subject(type), before, change, false, values -> stored(buckets.changeType(type, values)));
+        subject(type),
+        before,
+        change,
+        false,
+        values ->
+            unlessRefused(
+                SiblingsSwitch.ofType(type, before, before.with(change.values()), buckets),
+                change.isForced(),
+                () -> stored(buckets.changeType(type, values))));
+  }
+
+  private CompletionStage<PropertyOutcome> unlessRefused(
+      Optional<SiblingsSwitch> siblings,
+      boolean isForced,
+      Supplier<CompletionStage<PropertyOutcome>> store) {
+    return siblings.isEmpty() || isForced ? store.get() : siblings.get().ifEmpty(listing, store);
   }
 
   /**

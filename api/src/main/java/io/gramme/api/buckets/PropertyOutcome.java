@@ -47,7 +47,7 @@ public sealed interface PropertyOutcome {
   enum Reason {
     /** A property would have no effect. */
     NO_EFFECT,
-    /** The state of the ring prevents the creation of the type, or a change feed. */
+    /** The state of the ring prevents a new type, a change feed, or a switch of siblings. */
     CONFLICT,
 
     /** The properties of the bucket, or of all buckets, would exceed a limit. */
@@ -55,7 +55,7 @@ public sealed interface PropertyOutcome {
     /** The journal cannot encode the values. */
     NOT_ENCODABLE,
     DISK_FULL,
-    /** The journal failed or was late. The change may still take effect. */
+    /** The search for keys or the journal failed or was late. The change may still take effect. */
     UNCONFIRMED
   }
 }

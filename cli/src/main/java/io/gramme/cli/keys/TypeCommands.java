@@ -28,6 +28,11 @@ public final class TypeCommands {
 
   private static final Option RESET =
       Option.flag("--reset", "Reset the bucket to the properties of its type.");
+  private static final Option FORCE =
+      Option.flag(
+          "--force",
+          "Turn siblings off or on although there are keys. Siblings are lost, and replaced or"
+              + " deleted values can return.");
   private static final Option WAIT =
       new Option("--wait", "SECONDS", "Time for the replicas of a consistent type to enrol (60).");
   private static final String CREATE = "create";
@@ -66,7 +71,7 @@ public final class TypeCommands {
                     ? new JsonOutline(tree.path("props")).lines()
                     : Action.confirmation(tree))
         .withExample("props tour w=3 gramme_expires_in=3600")
-        .with(KeyCommands.TYPE, RESET, KeyCommands.ENCODED);
+        .with(KeyCommands.TYPE, RESET, FORCE, KeyCommands.ENCODED);
   }
 
   private static NodeResponse listOrCreate(NodeSession session, ParsedArguments parsed)
@@ -116,9 +121,10 @@ public final class TypeCommands {
             parsed.has(KeyCommands.ENCODED.name()));
     String path = objectPath.propertiesPath();
     List<String> changes = arguments.subList(namesBucket ? 1 : 0, arguments.size());
-    if (parsed.has(RESET.name())) return reset(session, path, changes);
+    String target = parsed.has(FORCE.name()) ? path + "?force=true" : path;
+    if (parsed.has(RESET.name())) return reset(session, target, changes);
     if (changes.isEmpty()) return show(session, path);
-    return store(session, ObjectRequest.of("PUT", path), properties(changes), "Changed");
+    return store(session, ObjectRequest.of("PUT", target), properties(changes), "Changed");
   }
 
   private static NodeResponse show(NodeSession session, String path)

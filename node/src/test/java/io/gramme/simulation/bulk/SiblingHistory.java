@@ -54,7 +54,7 @@ final class SiblingHistory {
       replacement = Optional.of(this);
     }
 
-    /** Row "the removal of a sibling": a version that the read has missed can win over this one. */
+    /** The price of a forced switch: a version that the read has missed can win over this one. */
     private List<Version> ended() {
       return stored.stream().allMatch(past::covers) ? promised : List.of();
     }
