@@ -160,9 +160,9 @@ final class ReportedRows {
         command("types", (cell, out) -> assertThat(out).contains(cell.name()))
             .writing(cell -> cell.send("POST", "/types/@", "{'props':{}}")),
         command(
-            "types create @ n_val=1",
+            "types create @ n_val=2",
             (cell, out) ->
-                assertThat(cell.read("/types/@/props").at("/props/n_val").asInt()).isOne()));
+                assertThat(cell.read("/types/@/props").at("/props/n_val").asInt()).isEqualTo(2)));
   }
 
   private static List<Row<?>> ofUsers() {

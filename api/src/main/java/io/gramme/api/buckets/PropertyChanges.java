@@ -101,6 +101,7 @@ public record PropertyChanges(Buckets buckets, Listing listing, Limits limits) {
     BucketProperties before = buckets.of(bucket).orElseThrow();
     BucketProperties after = buckets.ofType(bucket.type()).orElseThrow();
     List<String> losses = losses(before, after, false);
+    losses.addAll(new QuorumPrices(before, after, false).sentences());
     if (after.durability() != before.durability()) crashLoss(after).ifPresent(losses::add);
     return warned(
         unlessRefused(
@@ -331,6 +332,7 @@ public record PropertyChanges(Buckets buckets, Listing listing, Limits limits) {
   private List<String> warnings(
       PropertyChange change, BucketProperties before, BucketProperties after, boolean isNew) {
     List<String> warnings = losses(before, after, isNew);
+    if (!change.isCopy()) warnings.addAll(new QuorumPrices(before, after, isNew).sentences());
     if (change.values().containsKey(BucketProperties.DURABILITY))
       crashLoss(after).ifPresent(warnings::add);
     return List.copyOf(warnings);
