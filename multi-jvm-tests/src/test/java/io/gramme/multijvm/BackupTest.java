@@ -81,8 +81,8 @@ class BackupTest {
 
     restored.kill();
     restored.disk().wipe();
-    restore(restored);
-    // No peer is reachable, so the node cannot learn of lost writes before it writes.
+    restore(restored, "--force");
+    // The node serves without a peer, so it cannot learn of lost writes before it writes.
     List<NodeProcess> others = List.of(JVMS.node(1), JVMS.node(3));
     others.forEach(NodeProcess::kill);
     restored.start();

@@ -27,6 +27,7 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
   private volatile boolean mayServe;
   private volatile boolean isCopied;
   private volatile boolean hasEarlierWrites;
+  private volatile boolean isUnjudgedBackup;
 
   /**
    * @param blocking runs disk writes
@@ -44,6 +45,7 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
     this.blocking = blocking;
     this.restart = restart;
     this.hasEarlierWrites = directory.keptData().hasWrites();
+    this.isUnjudgedBackup = directory.keptData().isUnjudgedBackup();
     // A new directory has no data that could be outdated.
     view.publishComparingDisk(mark().stored() > 0);
   }
@@ -61,6 +63,17 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
   @Override
   public boolean hasUnrepairedOutdatedData() {
     return directory.keptData().isUnrepaired();
+  }
+
+  @Override
+  public boolean isUnjudgedBackup() {
+    return isUnjudgedBackup;
+  }
+
+  @Override
+  public void onBackupJudged() {
+    isUnjudgedBackup = false;
+    blocking.execute(directory.keptData()::clearUnjudgedBackup);
   }
 
   @Override
@@ -185,6 +198,13 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
     } catch (StorageFailedException e) {
       LOG.error("Cannot raise the start count, so the ring rejects this node: {}", e.getMessage());
     }
+  }
+
+  @Override
+  public void restartAsOutdated(long agreed) {
+    LOG.warn("The data of this node is outdated. It restarts, and waits for further members");
+    store(new ReapMark(0, agreed));
+    restart.run();
   }
 
   @Override

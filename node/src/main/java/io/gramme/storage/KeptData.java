@@ -13,15 +13,34 @@ public final class KeptData {
   /** Its time is that at which the node has kept outdated data. The status reads it. */
   public static final String OUTDATED = "kept-outdated-data";
 
+  static final String UNJUDGED = "unjudged-backup";
+
   private static final Logger LOG = LoggerFactory.getLogger(KeptData.class);
 
   private final DurableFile outdated;
   private final DurableFile written;
+  private final DurableFile unjudged;
   private volatile boolean isUnrepaired;
 
   KeptData(Path root) {
     this.outdated = new DurableFile(root.resolve(OUTDATED));
     this.written = new DurableFile(root.resolve("written-after-restore"));
+    this.unjudged = new DurableFile(root.resolve(UNJUDGED));
+  }
+
+  /** Marks a directory that a restore creates, so that its node waits for a member with data. */
+  public static void recordUnjudgedBackup(Path root) throws IOException {
+    new KeptData(root).unjudged.replace("No member with data has judged this backup yet.\n");
+  }
+
+  /** Whether {@link #recordUnjudgedBackup} is in effect. It reads the disk. */
+  public boolean isUnjudgedBackup() {
+    return unjudged.exists();
+  }
+
+  /** Undoes {@link #recordUnjudgedBackup}. It blocks. */
+  public void clearUnjudgedBackup() {
+    delete(unjudged);
   }
 
   /** Records that deleted keys can return from this directory. It blocks. */
@@ -53,16 +72,20 @@ public final class KeptData {
 
   /** Undoes {@link #recordWrites}. It blocks. */
   public synchronized void clearWrites() {
-    try {
-      Files.deleteIfExists(written.path());
-    } catch (IOException e) {
-      LOG.error("Cannot delete {}: {}", written.path(), e.getMessage());
-    }
+    delete(written);
   }
 
   /** Whether {@link #recordWrites} is in effect. It reads the disk. */
   public boolean hasWrites() {
     return written.exists();
+  }
+
+  private static void delete(DurableFile file) {
+    try {
+      Files.deleteIfExists(file.path());
+    } catch (IOException e) {
+      LOG.error("Cannot delete {}: {}", file.path(), e.getMessage());
+    }
   }
 
   private static void write(DurableFile file, String text) {

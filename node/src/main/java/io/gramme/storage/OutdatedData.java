@@ -25,7 +25,7 @@ record OutdatedData(Path root) {
 
   /** The records, the hints, the progress of transfers, and the state of trees and repairs. */
   private static final List<String> DATA =
-      List.of(DATABASE, "hints", "transfers", "failed-writes", "owed-repairs");
+      List.of(DATABASE, "hints", "transfers", "failed-writes", "owed-repairs", KeptData.UNJUDGED);
 
   /**
    * Data directories contain this reason, and {@link #setAside} compares it, so it does not change.

@@ -23,6 +23,8 @@ final class Directory {
   /** Whether the directory has replaced one with data. */
   boolean isReplacement;
 
+  boolean isUnjudgedBackup;
+
   private Directory(Database records, Database hints) {
     this.records = records;
     this.hints = hints;
@@ -41,6 +43,7 @@ final class Directory {
   Directory copy() {
     Directory copy = new Directory(records.copy(), hints.copy());
     copy.mark = mark;
+    copy.isUnjudgedBackup = isUnjudgedBackup;
     copy.checkpoints.putAll(checkpoints);
     copy.filledReplicas = filledReplicas;
     return copy;
@@ -49,6 +52,14 @@ final class Directory {
   /** What a restore creates from a backup of this directory. */
   Directory restored(Machine machine) {
     return new Directory(records.copy(), noHints(machine));
+  }
+
+  /** The same for a backup that the members must judge. */
+  Directory restoredWithMark(Machine machine) {
+    Directory restored = restored(machine);
+    restored.mark = new ReapMark(mark.stored(), 0);
+    restored.isUnjudgedBackup = true;
+    return restored;
   }
 
   void apply(Loss loss) {

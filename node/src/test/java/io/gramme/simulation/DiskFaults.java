@@ -112,7 +112,8 @@ public final class DiskFaults {
 
   /**
    * Takes a copy, or installs one from before a tombstone was reaped. It does not install it while
-   * other nodes lack data: nodes with the only copy keep it, deleted or not (row "a delete").
+   * other nodes lack data: nodes with the only copy keep it, deleted or not (row "a delete"). A
+   * snapshot also serves when it is cut off, so such a node gets the copy as a restored backup.
    */
   void exchange() {
     if (copy.isEmpty()) backUp();
@@ -127,13 +128,17 @@ public final class DiskFaults {
                                 && it.directory().mark.isOlderThan(each.directory.mark.agreed())));
     boolean areOthersFilled =
         world.members.areSettled()
-            && all.stream()
-                .allMatch(it -> it == machine || it.isJoinedTo(machine) && !it.disks.isEmptied());
+            && all.stream().allMatch(it -> it == machine || !it.disks.isEmptied());
     if (old.isEmpty() || !areOthersFilled) return;
-    world.note(() -> machine.id + " has its old disk again");
     copy = Optional.empty();
     mayBeOutdated = true;
-    replace(Loss.OLDER_COPY, old.get().directory(), machine.ring());
+    if (all.stream().allMatch(it -> it == machine || it.isJoinedTo(machine))) {
+      world.note(() -> machine.id + " has its old disk again");
+      replace(Loss.OLDER_COPY, old.get().directory(), machine.ring());
+    } else {
+      world.note(() -> machine.id + " starts late from a restored backup");
+      replace(Loss.RESTORE, old.get().directory().restoredWithMark(machine), machine.ring());
+    }
   }
 
   /** A node that has left does not follow the reaping of the ring. */

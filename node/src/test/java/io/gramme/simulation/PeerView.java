@@ -244,6 +244,27 @@ public final class PeerView implements OwnDisk, ReapMarks.Disk {
   }
 
   @Override
+  public boolean isUnjudgedBackup() {
+    return machine.directory.isUnjudgedBackup;
+  }
+
+  @Override
+  public void onBackupJudged() {
+    machine.directory.isUnjudgedBackup = false;
+  }
+
+  @Override
+  public void restartAsOutdated(long agreed) {
+    follow(new ReapMark(0, agreed));
+    restart();
+  }
+
+  private void restart() {
+    machine.stop();
+    world.timeline.after(PROBE_EVERY_MILLIS, machine::start);
+  }
+
+  @Override
   public boolean isCurrentByTime() {
     return false;
   }
@@ -264,9 +285,11 @@ public final class PeerView implements OwnDisk, ReapMarks.Disk {
   @Override
   public void forgetWrites() {}
 
+  /** For clients and peers, a restored node that waits is down. */
   @Override
   public void hold() {
     isServing = false;
+    if (isUnjudgedBackup()) restart();
   }
 
   @Override

@@ -185,6 +185,18 @@ class RestoreIntoTest {
     assertEverythingIsRestored();
   }
 
+  @Test
+  void refusesToRepeatAfterAReapedDelete() throws Exception {
+    ring =
+        LocalRing.create(
+            target, 1, 8, 1, "gramme.tombstones { grace = 1s, reap-delay = 1s, scan-every = 1s }");
+    assertThat(restore().exit()).isZero();
+    for (int i = 0; i < 3; i++) ring.change(ObjectRequest.of("DELETE", order(i)));
+
+    LocalRing.until(() -> !restore().err().contains("tombstones of the ring hide"));
+    assertRefused(restore(), "may have deleted orders/");
+  }
+
   private static void assertRefused(RestoreRun run, String reason) {
     assertThat(run.exit()).as("%s", run).isOne();
     assertThat(run.err()).contains("Nothing was restored", reason, "--force", "can return");

@@ -232,6 +232,8 @@ public final class RestoreCommand {
                 BackupAge.text(Duration.between(taken, Instant.now()))));
     if (new RingLevelFile(directory).isStrict())
       console.line(has(WHOLE_CLUSTER) ? KEY_OF_CLUSTER : KEY_OF_NODE);
+    if (!has(WHOLE_CLUSTER) && !has(FORCE))
+      console.line("The node serves once a member with data has responded, or all members have.");
     if (!has(WHOLE_CLUSTER)) return;
     console.line(
         "Restore all members from one run of backup --all. Keys that only this node stores, as with"

@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A snapshot looks like the disk of a crashed node, so one rule judges every disk, restored or
  * not. The first members that answer can be empty or outdated too, so each further member judges
- * the disk again. By then, its data can have reached those first members, and the status warns. Not
+ * the disk again. By then, the data of a snapshot can have reached those first members, and the
+ * status warns. A restored node knows that its data can be outdated, and waits instead. Not
  * thread-safe.
  */
 public final class DiskCheck {
@@ -36,6 +37,7 @@ public final class DiskCheck {
   private long keptBeside;
   private boolean hasPassed;
   private boolean isEnding;
+  private boolean hasLoggedBackup;
   private int rounds;
 
   public DiskCheck(NodeId self, OwnDisk disk) {
@@ -54,7 +56,7 @@ public final class DiskCheck {
 
   /** Whether other members must not rely on this disk when they set their data aside. */
   boolean lacksData() {
-    return disk.isEmptied() || disk.hasUnrepairedOutdatedData();
+    return disk.isEmptied() || disk.hasUnrepairedOutdatedData() || disk.isUnjudgedBackup();
   }
 
   /** Whether a member has outdated data. It sets the data aside and then answers again. */
@@ -92,6 +94,7 @@ public final class DiskCheck {
     if (hasPassed) disk.forgetWrites();
     else disk.rememberWrites();
     if (isJudged && !mayKeepData(age(comparison, ring), comparison)) return false;
+    if (disk.isUnjudgedBackup() && !judgeBackup(ring)) return false;
     // The disk stores a higher mark only later.
     highestAgreed = Math.max(highestAgreed, comparison.agreed());
     hasUsedPeers |= members.stream().anyMatch(it -> !isOutdated(it, ring));
@@ -99,6 +102,31 @@ public final class DiskCheck {
     if (isAlone || mayFollow(members, ring)) follow(comparison);
     if (isAlone || !members.isEmpty() || ++rounds >= ROUNDS_WITHOUT_ANSWER) disk.serve();
     return true;
+  }
+
+  /**
+   * Only a member that has kept its disk knows all reapings. If all members have answered and none
+   * has, the backup is the best that the ring has.
+   *
+   * @return false while the node must wait
+   */
+  private boolean judgeBackup(PeerEndpoints ring) {
+    if (lastAnswers.size() >= ring.members() - 1
+        || lastAnswers.values().stream()
+            .anyMatch(it -> !it.isEmptied() && it.mark().stored() > 0)) {
+      disk.onBackupJudged();
+      return true;
+    }
+    disk.hold();
+    if (!hasLoggedBackup && ++rounds >= ROUNDS_WITHOUT_ANSWER) {
+      hasLoggedBackup = true;
+      LOG.warn(
+          "Node {} is restored from a backup, and serves nothing until a member with data responds,"
+              + " or all members do. Start them, or restore this node with --force; deleted keys"
+              + " can then return",
+          self);
+    }
+    return false;
   }
 
   /**
@@ -123,7 +151,8 @@ public final class DiskCheck {
    * stored.
    */
   private void follow(DiskComparison members) {
-    ReapMark higher = new ReapMark(Math.max(1, members.stored()), members.agreed());
+    long stored = Math.max(1, Math.max(members.stored(), members.agreed()));
+    ReapMark higher = new ReapMark(stored, members.agreed());
     if (!disk.mark().merge(higher).equals(disk.mark())) disk.follow(higher);
   }
 
@@ -131,9 +160,6 @@ public final class DiskCheck {
     // A write with the default quorum has two replicas, so one further member can have lost it.
     int replicas = disk.hasEarlierWrites() ? Math.min(2, disk.replicas()) : disk.replicas();
     DiskComparison.Age age = comparison.age(ring.members(), replicas);
-    // A node cannot wait once it has peers, because the Pekko cluster would show it to the others.
-    if (hasUsedPeers)
-      return age == DiskComparison.Age.UNDECIDED ? DiskComparison.Age.OUTDATED_LIKE_OTHERS : age;
     // The ring of an old disk lacks the members that have joined since, and they can need its data.
     return age == DiskComparison.Age.OUTDATED && comparison.ringEpoch() > ring.epoch()
         ? DiskComparison.Age.UNDECIDED
@@ -149,6 +175,7 @@ public final class DiskCheck {
         if (disk.hasAcknowledgedWrites())
           yield keep(comparison, "it has acknowledged writes that its peers may lack");
         if (age == DiskComparison.Age.OUTDATED) setAside(comparison);
+        else if (hasUsedPeers) restartToWait(comparison);
         else awaitMembers(comparison);
         yield false;
       }
@@ -168,15 +195,26 @@ public final class DiskCheck {
     return true;
   }
 
-  private void setAside(DiskComparison comparison) {
+  private void end() {
     isEnding = true;
-    if (hasUsedPeers) {
-      // An empty member takes its mark from the newest member, whoever has filled it.
-      disk.reportOutdated();
-      LOG.warn(
-          "Other members can have copied outdated data from node {}. Deleted keys may return",
-          self);
-    }
+    if (!hasUsedPeers) return;
+    // An empty member takes its mark from the newest member, whoever has filled it.
+    disk.reportOutdated();
+    LOG.warn(
+        "Other members can have copied outdated data from node {}. Deleted keys may return", self);
+  }
+
+  /**
+   * A node cannot wait once it has peers, because the Pekko cluster would show it to the others.
+   */
+  private void restartToWait(DiskComparison comparison) {
+    disk.hold();
+    end();
+    disk.restartAsOutdated(comparison.agreed());
+  }
+
+  private void setAside(DiskComparison comparison) {
+    end();
     disk.setAside(
         "it stores the reap mark "
             + comparison.own().stored()

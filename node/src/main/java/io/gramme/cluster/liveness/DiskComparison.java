@@ -28,9 +28,9 @@ record DiskComparison(ReapMark own, List<ProbeAnswer> members) {
     UNDECIDED
   }
 
-  /** The highest mark that all members have stored. */
+  /** The highest mark that all members have stored. An outdated disk can have recorded it. */
   long agreed() {
-    return members.stream().mapToLong(member -> member.mark().agreed()).max().orElse(0);
+    return members.stream().mapToLong(it -> it.mark().agreed()).reduce(own.agreed(), Math::max);
   }
 
   /** The highest mark that any member has stored. */
@@ -45,8 +45,7 @@ record DiskComparison(ReapMark own, List<ProbeAnswer> members) {
    * @param ringSize the number of members, with this node
    */
   Age age(int ringSize, int replicas) {
-    if (members.isEmpty()) return Age.UNKNOWN;
-    if (!own.isOlderThan(agreed())) return Age.CURRENT;
+    if (!own.isOlderThan(agreed())) return members.isEmpty() ? Age.UNKNOWN : Age.CURRENT;
     int dispensable = Math.min(replicas, ringSize) - 1;
     if (lacking() >= dispensable) return Age.OUTDATED_LIKE_OTHERS;
     return members.size() - lacking() >= ringSize - dispensable ? Age.OUTDATED : Age.UNDECIDED;

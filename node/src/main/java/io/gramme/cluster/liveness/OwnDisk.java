@@ -14,6 +14,12 @@ public interface OwnDisk {
   /** Whether it has kept outdated data under a new mark, and its peers have not repaired it yet. */
   boolean hasUnrepairedOutdatedData();
 
+  /** Whether it is the restored backup of one node, which no member with data has judged yet. */
+  boolean isUnjudgedBackup();
+
+  /** Ends {@link #isUnjudgedBackup}. Does not block. */
+  void onBackupJudged();
+
   /** Whether the backup has no reap mark, but is too young to lack a reaped delete. */
   boolean isCurrentByTime();
 
@@ -52,6 +58,9 @@ public interface OwnDisk {
 
   /** Stores a higher mark. Does not block. */
   void follow(ReapMark higher);
+
+  /** Stores a mark as agreed that the data lacks, and restarts the node. Blocks briefly. */
+  void restartAsOutdated(long agreed);
 
   /** Sets the data aside and restarts the node. */
   void setAside(String reason);

@@ -281,14 +281,68 @@ class DiskCheckTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void keepsAndReportsSnapshotThatHasFirstMetAnEquallyOldOrEmptyMember(boolean isEmpty) {
+  void restartsAndWaitsWhenSnapshotHasFirstMetAnEquallyOldOrEmptyMember(boolean isEmpty) {
     MemoryDisk disk = new MemoryDisk(OLD);
     DiskCheck check = check(disk);
-    check.mayUsePeers(List.of(answer(BOB, isEmpty ? ReapMark.NEW : OLD, isEmpty)), FOUR);
+    var bob = List.of(answer(BOB, isEmpty ? ReapMark.NEW : OLD, isEmpty));
+    assertThat(check.mayUsePeers(bob, FOUR)).isTrue();
 
-    for (int i = 0; i < 2; i++) assertThat(check.mayUsePeers(List.of(current(CAT)), FOUR)).isTrue();
-    assertThat(disk.requests()).isZero();
+    for (int i = 0; i < 2; i++)
+      assertThat(check.mayUsePeers(List.of(current(CAT)), FOUR)).isFalse();
+    assertThat(disk.restarts()).isOne();
     assertThat(disk.warnings()).isOne();
+
+    DiskCheck next = check(disk);
+    for (int i = 0; i < 3; i++) assertThat(next.mayUsePeers(List.of(), FOUR)).isFalse();
+    assertThat(next.mayUsePeers(bob, FOUR)).isFalse();
+    assertThat(disk.requests()).isZero();
+    next.mayUsePeers(List.of(current(CAT), current(DAN)), FOUR);
+    assertThat(disk.requests()).isOne();
+  }
+
+  /** Otherwise the members would ignore each other forever. */
+  @Test
+  void keptDataGetsTheAgreedMarkAlsoWhenNoCurrentMemberIsLeft() {
+    ReapMark waiting = new ReapMark(4, 7);
+    MemoryDisk disk = new MemoryDisk(waiting);
+    var answers = List.of(answer(BOB, waiting, false), answer(CAT, ReapMark.NEW, true));
+
+    assertThat(check(disk).mayUsePeers(answers, RING)).isTrue();
+    assertThat(disk.mark()).isEqualTo(new ReapMark(7, 7));
+  }
+
+  @Test
+  void restoredNodeUsesNoPeerUntilAMemberWithDataHasAnswered() {
+    MemoryDisk disk = restored(7);
+    DiskCheck check = check(disk);
+    for (int i = 0; i < 3; i++) assertThat(check.mayUsePeers(List.of(), FIVE)).isFalse();
+    var others =
+        List.of(
+            answer(BOB, ReapMark.NEW, true),
+            answer(CAT, new ReapMark(7, 0), new DiskCheck(CAT, restored(7)).lacksData()));
+    assertThat(check.mayUsePeers(others, FIVE)).isFalse();
+    assertThat(disk.isServing()).isFalse();
+
+    assertThat(check.mayUsePeers(List.of(current(DAN)), FIVE)).isTrue();
+    assertThat(disk.isServing()).isTrue();
+    assertThat(check(disk).mayUsePeers(List.of(), FIVE)).as("the next start").isTrue();
+  }
+
+  @Test
+  void restoredNodeServesWhenAllMembersLackData() {
+    MemoryDisk disk = restored(4);
+    DiskCheck check = check(disk);
+    assertThat(check.mayUsePeers(List.of(answer(BOB, ReapMark.NEW, true)), RING)).isFalse();
+
+    assertThat(check.mayUsePeers(List.of(answer(CAT, ReapMark.NEW, true)), RING)).isTrue();
+    assertThat(disk.isServing()).isTrue();
+    assertThat(disk.warnings()).isZero();
+  }
+
+  private static MemoryDisk restored(long mark) {
+    MemoryDisk disk = new MemoryDisk(new ReapMark(mark, 0));
+    disk.becomeRestored();
+    return disk;
   }
 
   @Test

@@ -13,6 +13,8 @@ final class MemoryDisk implements OwnDisk {
   private boolean hasAcknowledgedWrites;
   private boolean hasEarlierWrites;
   private boolean isCurrentByTime;
+  private boolean isUnjudgedBackup;
+  private int restarts;
   private int warnings;
 
   MemoryDisk(ReapMark mark) {
@@ -23,6 +25,15 @@ final class MemoryDisk implements OwnDisk {
   void restart() {
     hasAcknowledgedWrites = false;
     isServing = false;
+  }
+
+  void becomeRestored() {
+    isUnjudgedBackup = true;
+  }
+
+  /** The number of restarts that keep the data. */
+  int restarts() {
+    return restarts;
   }
 
   void becomeCurrentByTime() {
@@ -69,6 +80,23 @@ final class MemoryDisk implements OwnDisk {
   @Override
   public boolean hasUnrepairedOutdatedData() {
     return warnings > 0;
+  }
+
+  @Override
+  public boolean isUnjudgedBackup() {
+    return isUnjudgedBackup;
+  }
+
+  @Override
+  public void onBackupJudged() {
+    isUnjudgedBackup = false;
+  }
+
+  @Override
+  public void restartAsOutdated(long agreed) {
+    follow(new ReapMark(0, agreed));
+    restarts++;
+    restart();
   }
 
   @Override

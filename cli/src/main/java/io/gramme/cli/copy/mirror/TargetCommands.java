@@ -43,7 +43,7 @@ final class TargetCommands {
   static Action end() {
     return Action.of(
         "end",
-        "Ends the mirror into the ring of --node for ever, so that clients can write there.",
+        "Ends the mirror into the ring of --node for ever, so that clients can write there. Writes that it has not copied stay missing.",
         "mirror end --node b1:8098",
         List.of(),
         TargetCommands::end,

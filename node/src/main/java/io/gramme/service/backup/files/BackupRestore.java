@@ -16,6 +16,7 @@ import io.gramme.storage.DirectoryFiles;
 import io.gramme.storage.DirectoryIdentity;
 import io.gramme.storage.DiskFormat;
 import io.gramme.storage.FirstStart;
+import io.gramme.storage.KeptData;
 import io.gramme.storage.Loss;
 import io.gramme.storage.ReapMarkFile;
 import io.gramme.storage.engine.DirectoryRefusedException;
@@ -52,7 +53,8 @@ import java.util.stream.Stream;
  * properties may be outdated, so the journal has a {@link PartialJournal}.
  *
  * <p>Its reap mark is that of the backup, so the ring judges its age when they meet, however late
- * that is. After a restore of the whole ring, its journal has the identity of a new history.
+ * that is. A single node serves nothing until then. After a restore of the whole ring, its journal
+ * has the identity of a new history.
  *
  * <p>The identity is written last. The node does not start on a database without an identity, so a
  * partial restore is never used.
@@ -145,6 +147,7 @@ public record BackupRestore(Path manifest, Path root, Extent extent, boolean isF
 
   private void continueHistory(BackupManifest backup) throws IOException {
     new PartialJournal(root).setRestored();
+    if (!isForced) KeptData.recordUnjudgedBackup(root);
     if (isForced) ReapMarkFile.create(root, ReapMark.NEW);
     else if (backup.history().isPresent())
       ReapMarkFile.create(
