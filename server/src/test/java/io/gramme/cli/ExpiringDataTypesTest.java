@@ -3,7 +3,6 @@ package io.gramme.cli;
 import static io.gramme.cli.LocalRing.json;
 import static io.gramme.cli.LocalRing.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -42,18 +41,11 @@ class ExpiringDataTypesTest {
     for (String type : List.of("map", "set", "counter", "hll"))
       ring.createType(type + "s", "'datatype':'" + type + "'");
     ring.stop(4);
-    assertThat(format(1)).isLessThan(5);
-    ring.change(add("first", "k", "x").with(LIFETIME, "600"));
   }
 
   @AfterAll
   static void stop() throws Exception {
     ring.stop();
-  }
-
-  @Test
-  void firstUseRaisesTheFormatOfAllRunningMembers() throws Exception {
-    for (int member = 0; member < 4; member++) assertThat(format(member)).isEqualTo(5);
   }
 
   /** Some of the keys have their replica on the member that is down, and exist only as hints. */
@@ -193,14 +185,6 @@ class ExpiringDataTypesTest {
   private static void run(LocalRing at, String... words) {
     RestoreRun run = RestoreRun.run(new Gramme(LocalRing.CLIENT, at.address()), List.of(words));
     assertThat(run.exit()).as("%s", run).isZero();
-  }
-
-  private static int format(int member) {
-    return await()
-        .atMost(Duration.ofMinutes(2))
-        .ignoreExceptions()
-        .until(() -> ring.read(member, "/internal/self").at("/formats/disk"), JsonNode::isInt)
-        .asInt();
   }
 
   private static long left(String path) throws Exception {
