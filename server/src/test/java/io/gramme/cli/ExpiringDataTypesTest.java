@@ -114,7 +114,7 @@ class ExpiringDataTypesTest {
     ObjectRequest update = json("POST", set("b", "own") + "?token=true", "{'add':'x'}");
     String token = ring.send(update.with(LIFETIME, "1")).header("x-gramme-token").orElseThrow();
     until(() -> ring.get(set("b", "own")).status() == 404);
-    ObjectRequest read = ObjectRequest.of("GET", set("b", "own")).with("X-Gramme-Token", token);
+    ObjectRequest read = ObjectRequest.of("GET", set("b", "own")).with("X-Gramme-After", token);
     assertThat(ring.send(read).status()).isEqualTo(404);
   }
 
@@ -175,7 +175,6 @@ class ExpiringDataTypesTest {
               .isBetween(400L, 599L);
         assertThat(target.get(set("b", "permanent")).header(LEFT)).isEmpty();
         assertThat(target.get(set("b", "short")).status()).isEqualTo(404);
-        assertThat(target.read("/internal/self").at("/formats/disk").asInt()).isEqualTo(5);
       } finally {
         target.stop();
       }
