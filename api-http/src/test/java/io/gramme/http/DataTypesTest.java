@@ -129,6 +129,19 @@ class DataTypesTest {
   }
 
   @Test
+  void refusesToRemoveACounterThatHasChangedSinceTheContext() {
+    update("maps", "changed", "{\"update\":{\"hits_counter\":1000}}");
+    String read = get("/types/maps/buckets/b/datatypes/changed").body();
+    String context = read.substring(read.indexOf("\"context\""), read.length() - 1);
+    update("maps", "changed", "{\"update\":{\"hits_counter\":1}}");
+
+    String remove = "{\"remove\":[\"hits_counter\"]," + context + "}";
+
+    assertThat(update("maps", "changed", remove).status()).isEqualTo(412);
+    assertThat(get("/types/maps/buckets/b/datatypes/changed").body()).contains(":1001");
+  }
+
+  @Test
   void deletesAndCreatesKeysAgain() {
     String missing = get("/types/sets/buckets/b/datatypes/gone").body();
     assertThat(missing).isEqualTo("{\"type\":\"set\",\"error\":\"notfound\"}");

@@ -221,6 +221,14 @@ public final class MemoryStore implements KeyValue {
     return CompletableFuture.completedFuture(write(key, seen, removal(key)));
   }
 
+  @Override
+  public Optional<DataType> resettableType(Key key) {
+    return buckets
+        .of(key.bucket())
+        .flatMap(BucketProperties::dataType)
+        .filter(DataType::accumulates);
+  }
+
   private Payload removal(Key key) {
     return buckets
         .of(key.bucket())

@@ -6,6 +6,7 @@ import io.gramme.core.causality.Siblings;
 import io.gramme.core.datatypes.Operation;
 import io.gramme.core.datatypes.OperationFormat;
 import io.gramme.core.model.DataType;
+import io.gramme.core.model.DataTypeUpdate;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Tombstone;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** The store for one attempt at one node. It gives the product's decisions their requests. */
 public final class Attempt implements DerivedWrites {
@@ -31,6 +33,9 @@ public final class Attempt implements DerivedWrites {
   private final World world;
   private Siblings read = Siblings.NONE;
   private long readMillis;
+
+  private Optional<DataType> type = Optional.empty();
+  private UnaryOperator<DataTypeUpdate> beforeUpdate = UnaryOperator.identity();
 
   public Attempt(NodeProcess process) {
     this.store = new KeyValue(process);
@@ -42,6 +47,12 @@ public final class Attempt implements DerivedWrites {
     world.timeline.after(
         millis,
         () -> world.members.anyParticipant().deliver(it -> request.accept(new Attempt(it))));
+  }
+
+  /** Names the data type of a key whose bucket has none, and shows each update to a check. */
+  public void updating(DataType ofKey, UnaryOperator<DataTypeUpdate> observer) {
+    type = Optional.of(ofKey);
+    beforeUpdate = observer;
   }
 
   /** What its last read has found. */
@@ -78,15 +89,20 @@ public final class Attempt implements DerivedWrites {
   @Override
   public CompletionStage<WriteOutcome> update(
       Key key, Context seen, Operation operation, WriteOptions options) {
-    DataType type = propertiesOf(key).dataType().orElseThrow();
-    return write(key, seen, OperationFormat.encode(type, operation), options);
+    DataTypeUpdate update = OperationFormat.encode(typeOf(key).orElseThrow(), operation);
+    return write(key, seen, beforeUpdate.apply(update), options);
+  }
+
+  @Override
+  public Optional<DataType> resettableType(Key key) {
+    return typeOf(key).filter(DataType::accumulates);
   }
 
   @Override
   public CompletionStage<WriteOutcome> delete(Key key, Context seen, WriteOptions options) {
     if (world.has(PlantedFault.DELETE_TRUSTS_A_TOMBSTONE) && read.isDeleted())
       return CompletableFuture.completedStage(new WriteOutcome.Written(read, seen));
-    return propertiesOf(key).dataType().isPresent()
+    return typeOf(key).isPresent()
         ? update(key, seen, new Operation.Delete(), options)
         : write(key, seen, new Tombstone(), options);
   }
@@ -146,6 +162,10 @@ public final class Attempt implements DerivedWrites {
                   });
               return null;
             });
+  }
+
+  private Optional<DataType> typeOf(Key key) {
+    return type.or(() -> propertiesOf(key).dataType());
   }
 
   private BucketProperties propertiesOf(Key key) {

@@ -34,7 +34,7 @@ public record KeyDocument(
   public Map<String, Object> content(Found found) {
     Optional<DataType> dataType = properties.dataType();
     if (dataType.isEmpty()) return siblings(found);
-    DataValue value = DataValue.of(dataType.get(), found.siblings().state().root());
+    DataValue value = DataValue.of(dataType.get(), found.siblings().state());
     Map<String, Object> document = new DataTypeDocument(dataType.get(), value).tree();
     found
         .siblings()

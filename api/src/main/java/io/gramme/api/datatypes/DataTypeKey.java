@@ -13,6 +13,7 @@ import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.service.data.KeyValue;
+import io.gramme.service.data.Resets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -49,7 +50,7 @@ public record DataTypeKey(KeyValue store, Key key, BucketProperties properties) 
     if (siblings.isDeleted()) return new DataTypeRead.Deleted(context);
     if (isOldCounter() && siblings.dataType().isEmpty())
       return new DataTypeRead.Refused(new Refusal.WrongDataType());
-    return new DataTypeRead.Found(DataValue.of(type(), siblings.state().root()), context, siblings);
+    return new DataTypeRead.Found(DataValue.of(type(), siblings.state()), context, siblings);
   }
 
   /** Updates the key. */
@@ -85,7 +86,8 @@ public record DataTypeKey(KeyValue store, Key key, BucketProperties properties) 
     Operation operation = update.operation();
     return update.seen().isEmpty() && operation.isRemoving()
         ? store.update(key, update.reading(), operation, update.writing())
-        : store.update(key, update.seen().orElse(Context.NONE), operation, update.writing());
+        : new Resets(store, key, update.writing())
+            .update(update.seen().orElse(Context.NONE), operation, update.reading());
   }
 
   /**

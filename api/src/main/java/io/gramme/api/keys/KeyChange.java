@@ -11,6 +11,7 @@ import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.service.data.KeyValue;
+import io.gramme.service.data.Resets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +46,7 @@ public record KeyChange(
   /** Deletes what the client has read or, without a context, what a read returns now. */
   public CompletionStage<WriteOutcome> delete() {
     return own.isPresent()
-        ? store.delete(key, own.get(), writing)
+        ? new Resets(store, key, writing).delete(own.get(), reading)
         : store.delete(key, reading, writing);
   }
 

@@ -90,8 +90,9 @@ public record RefusalText(Refusal refusal) {
           + tooLarge.limitBytes()
           + " bytes (gramme.limits.state-bytes); divide it among several keys";
     if (refusal instanceof Refusal.ContextOutdated)
-      return "the context is older than a delete of the key, or its time or that of the write is"
-          + " too far ahead; nothing was changed; read the key again, and send the"
+      return "the context is older than a delete of the key or than an update of a counter that"
+          + " the request removes, or no replica that responds has its versions, or its time or"
+          + " that of the write is too far ahead; nothing was changed; read the key again, and send the"
           + " context of that read, or correct the clock of the client";
     if (refusal.isFailedCondition()) return "the condition does not hold; nothing was changed";
     throw new IllegalStateException("no sentence exists for this refusal: " + refusal);

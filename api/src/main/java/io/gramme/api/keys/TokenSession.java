@@ -5,6 +5,7 @@ import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Token;
 import io.gramme.core.datatypes.Operation;
+import io.gramme.core.model.DataType;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Value;
 import io.gramme.request.consensus.Condition;
@@ -147,6 +148,11 @@ public final class TokenSession implements KeyValue {
   public CompletionStage<Optional<Refusal>> confirm(
       Key key, Siblings read, WriteOptions options, long untilMillis) {
     return store.confirm(key, read, options, untilMillis);
+  }
+
+  @Override
+  public Optional<DataType> resettableType(Key key) {
+    return store.resettableType(key);
   }
 
   @Override

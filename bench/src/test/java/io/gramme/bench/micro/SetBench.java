@@ -50,13 +50,13 @@ public class SetBench {
   /** The value for the response to a read. */
   @Benchmark
   public DataValue readsElements() {
-    return DataValue.of(DataType.SET, set.siblings().state().root());
+    return DataValue.of(DataType.SET, set.siblings().state());
   }
 
   /** The value of two concurrent versions. */
   @Benchmark
   public DataValue mergesConcurrentVersions() {
-    return DataValue.of(DataType.SET, concurrent.state().root());
+    return DataValue.of(DataType.SET, concurrent.state());
   }
 
   /** The same set after an update by another replica. */

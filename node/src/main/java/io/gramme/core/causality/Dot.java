@@ -14,6 +14,11 @@ public record Dot(long writerId, long counter) implements Comparable<Dot> {
       throw new IllegalArgumentException("the counter of a dot is at least 1, not " + counter);
   }
 
+  /** Whether an {@link ImportWriter} has created it. No vnode or renewal reaches its counters. */
+  public boolean isImported() {
+    return counter > RenewedVersion.MAX_COUNTER;
+  }
+
   @Override
   public int compareTo(Dot other) {
     int byWriterId = Long.compareUnsigned(writerId, other.writerId);

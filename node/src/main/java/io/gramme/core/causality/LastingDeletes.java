@@ -53,8 +53,10 @@ record LastingDeletes(Siblings states, Siblings deletes) {
    *
    * @param removed the dots that the update removes from the whole key
    * @param all the dots that the update has merged, with the request entries of the state
+   * @param floors those of the state. They belong to the delete, and must last as long
    */
-  Optional<Version> beside(Version state, DataType type, VersionVector removed, VersionVector all) {
+  Optional<Version> beside(
+      Version state, DataType type, VersionVector removed, VersionVector all, Floors floors) {
     if (removed.isEmpty()
         && deletes.versions().stream().allMatch(it -> it.isDelete() && !state.supersedes(it)))
       return Optional.empty();
@@ -64,10 +66,10 @@ record LastingDeletes(Siblings states, Siblings deletes) {
     // A request entry without its dot would let later removes wait for a state that has expired.
     VersionVector past = dots.withRequests(all.requests().within(dots));
     State rest =
-        new State(past, deletes.state().root())
+        new State(past, deletes.state().root(), floors)
             .apply(StateEdit.remove(removed), dot, state.time(), RequestEntries.NONE);
     Payload payload =
-        rest.root().isEmpty()
+        rest.isEmpty()
             ? new Tombstone()
             : new DataTypeState(type, false, Blob.wrap(rest.encoded()));
     return Optional.of(new Version(dot, state.time(), past, payload).with(state.stateTimes()));

@@ -181,7 +181,8 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
     Dot dot = nextDot(canContinue, incarnation, writerIds);
     RequestEntries requests = update.requests().apply(dot);
     VersionVector past = before.seen().withRequests(requests);
-    State applied = new State(past, before.root()).apply(update.edit(), dot, time, requests);
+    State applied =
+        new State(past, before.root(), before.floors()).after(update, dot, time, requests);
     // Only a remove that waits adds request entries to those of the version.
     boolean mayWait = !pending.isEmpty() || !past.covers(update.seen());
     State after =
@@ -199,7 +200,7 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
         new Version(dot, versionTime, parts.pastOf(dot, versionTime, past), payload).with(times);
     Siblings delete =
         parts
-            .beside(version, update.type(), update.edit().removed(), past)
+            .beside(version, update.type(), update.edit().removed(), past, after.floors())
             .map(Siblings::of)
             .orElse(Siblings.NONE);
     return new Updated(merge(delete).with(version, incarnation), version, before, after);

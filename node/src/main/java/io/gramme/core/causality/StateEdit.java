@@ -8,9 +8,13 @@ import io.gramme.core.model.Blob;
  * @param removed dots to delete from the node and from all nodes below; empty for no remove
  * @param change new content of the node after all removes
  * @param below changes to the nodes below, by name
+ * @param floors what a reset has read of the key's counters; only the edit of the root has some
  */
 public record StateEdit(
-    VersionVector removed, ContentChange change, SortedEntries<Blob, StateEdit> below) {
+    VersionVector removed,
+    ContentChange change,
+    SortedEntries<Blob, StateEdit> below,
+    Floors floors) {
 
   /** Computes the dots of a node and their payloads. */
   @FunctionalInterface
@@ -27,10 +31,26 @@ public record StateEdit(
      * @param time time of the write
      */
     SortedEntries<Dot, Blob> apply(SortedEntries<Dot, Blob> dots, Dot dot, HybridTime time);
+
+    /**
+     * The same, with payloads from which a reset can take what it has read.
+     *
+     * @param floors those of the key
+     */
+    default SortedEntries<Dot, Blob> applyInFormat6(
+        SortedEntries<Dot, Blob> dots, Floors floors, Dot dot, HybridTime time) {
+      return apply(dots, dot, time);
+    }
   }
 
   public static final StateEdit NONE =
       new StateEdit(VersionVector.EMPTY, ContentChange.NONE, SortedEntries.none());
+
+  /** An edit that resets no counter. */
+  public StateEdit(
+      VersionVector removed, ContentChange change, SortedEntries<Blob, StateEdit> below) {
+    this(removed, change, below, Floors.NONE);
+  }
 
   /** Removes what a client has read of a node. */
   public static StateEdit remove(VersionVector seen) {
@@ -54,6 +74,11 @@ public record StateEdit(
 
   /** This edit, which also removes what a client has read of the node. */
   public StateEdit removing(VersionVector seen) {
-    return new StateEdit(removed.join(seen), change, below);
+    return new StateEdit(removed.join(seen), change, below, floors);
+  }
+
+  /** This edit of a key, with the floors of the counters that it removes. */
+  public StateEdit carrying(Floors read) {
+    return read.isEmpty() ? this : new StateEdit(removed, change, below, read);
   }
 }

@@ -197,7 +197,7 @@ record StateExpiry(Siblings siblings) {
    * @param own end that the lifetime of the update gives
    */
   Payload payloadOf(DataType type, State after, Expiry own) {
-    if (after.root().isEmpty()) return new Tombstone();
+    if (after.isEmpty()) return new Tombstone();
     Expiry end = Expiry.NEVER;
     if (after.exists()) end = siblings.isEmpty() ? own : later(ofKey(), own);
     boolean followsDelete = siblings.versions().stream().anyMatch(StateExpiry::followsDelete);

@@ -22,6 +22,9 @@ public record StateNode(
   public static final StateNode EMPTY =
       new StateNode(SortedEntries.none(), VersionVector.EMPTY, SortedEntries.none());
 
+  /** The name of the node with the content of a counter, register, flag or HyperLogLog. */
+  public static final Blob CONTENT = Blob.EMPTY;
+
   /** More levels than the deepest nested map has. */
   private static final int MAX_DEPTH = 64;
 

@@ -12,8 +12,16 @@ import java.util.Set;
  * @param dot name of the new write
  * @param time time of the new write
  * @param possibleTwins dots that may have a twin
+ * @param floors those of the key
+ * @param inFormat6 whether payloads may have the forms that version 0.6.0 cannot read
  */
-record StateUpdate(VersionVector seen, Dot dot, HybridTime time, Set<Dot> possibleTwins) {
+record StateUpdate(
+    VersionVector seen,
+    Dot dot,
+    HybridTime time,
+    Set<Dot> possibleTwins,
+    Floors floors,
+    boolean inFormat6) {
 
   /** The highest number of earlier dots of one writer id that a node keeps beside a new one. */
   private static final int MAX_EARLIER_DOTS = 8;
@@ -32,7 +40,10 @@ record StateUpdate(VersionVector seen, Dot dot, HybridTime time, Set<Dot> possib
     if (removed.isEmpty() && edit == StateEdit.NONE) return node;
     SortedEntries<Dot, Blob> kept = node.dots().only(it -> !removed.covers(it));
     VersionVector pending = node.pending().join(edit.removed()).beyond(seen);
-    SortedEntries<Dot, Blob> changed = edit.change().apply(kept, dot, time);
+    SortedEntries<Dot, Blob> changed =
+        inFormat6
+            ? edit.change().applyInFormat6(kept, floors, dot, time)
+            : edit.change().apply(kept, dot, time);
     return new StateNode(withEarlier(changed, kept), pending, applyBelow(node, edit, removed));
   }
 

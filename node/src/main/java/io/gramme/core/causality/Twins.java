@@ -46,10 +46,19 @@ record Twins(Map<Dot, Set<Dot>> copies) {
     }
     VersionVector seen = siblings.seen();
     Twins twins = of(seen.requests());
+    State all = merged(versions);
+    // An addition with its own dot must stay until it is deleted: two replicas could otherwise
+    // keep different twins, and their merge would have none.
+    boolean hasOwnDots =
+        all.root().child(StateNode.CONTENT).dots().values().stream()
+            .anyMatch(SketchPart::isOfFormat6);
+    VersionVector surplus = hasOwnDots ? all.floors().deleted() : seen;
     List<Version> current = new ArrayList<>(versions);
     current.removeIf(
-        it -> versions.stream().anyMatch(other -> twins.isBehind(it.seen(), other.seen())));
-    return new State(seen, merged(current.isEmpty() ? versions : current).root());
+        it ->
+            versions.stream().anyMatch(other -> twins.isBehind(it.seen(), other.seen(), surplus)));
+    if (current.isEmpty() || current.size() == versions.size()) return all;
+    return new State(seen, merged(current).root(), all.floors());
   }
 
   /**
@@ -124,7 +133,10 @@ record Twins(Map<Dot, Set<Dot>> copies) {
 
   private State withoutRemoved(State state) {
     if (isEmpty()) return state;
-    return new State(state.seen(), withoutRemoved(state.root(), state.seen(), VersionVector.EMPTY));
+    return new State(
+        state.seen(),
+        withoutRemoved(state.root(), state.seen(), VersionVector.EMPTY),
+        state.floors());
   }
 
   /**
@@ -158,17 +170,26 @@ record Twins(Map<Dot, Set<Dot>> copies) {
     return copies.getOrDefault(dot, Set.of());
   }
 
-  /** Whether {@code other} has seen each write of {@code one}, or a twin of it, and more. */
-  private boolean isBehind(VersionVector one, VersionVector other) {
-    return addsOnlyTwins(one, other) && !addsOnlyTwins(other, one);
+  /**
+   * Whether {@code other} has seen each write of {@code one}, or a twin of it, and more.
+   *
+   * @param surplus the only twins that count
+   */
+  private boolean isBehind(VersionVector one, VersionVector other, VersionVector surplus) {
+    return addsOnlyTwins(one, other, twin -> other.covers(twin) && surplus.covers(twin))
+        && !addsOnlyTwins(other, one);
   }
 
   /** Whether {@code other} has seen each write of {@code one}, or a twin of it. */
   private boolean addsOnlyTwins(VersionVector one, VersionVector other) {
+    return addsOnlyTwins(one, other, other::covers);
+  }
+
+  private boolean addsOnlyTwins(VersionVector one, VersionVector other, Predicate<Dot> counts) {
     for (Entry entry : one.withoutRequests().beyond(other).entries()) {
       for (long n = other.counterOf(entry.writerId()) + 1; n <= entry.counter(); n++) {
         Set<Dot> twins = twinsOf(new Dot(entry.writerId(), n));
-        if (twins.stream().noneMatch(other::covers)) return false;
+        if (twins.stream().noneMatch(counts)) return false;
       }
     }
     return true;

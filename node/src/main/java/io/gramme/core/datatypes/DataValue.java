@@ -1,5 +1,7 @@
 package io.gramme.core.datatypes;
 
+import io.gramme.core.causality.Floors;
+import io.gramme.core.causality.State;
 import io.gramme.core.causality.StateNode;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.DataType;
@@ -37,15 +39,20 @@ public sealed interface DataValue {
   }
 
   /** The value that follows from the merged state. */
-  static DataValue of(DataType type, StateNode node) {
-    StateNode content = node.child(Operation.CONTENT);
+  static DataValue of(DataType type, State state) {
+    return of(type, state.root(), state.floors());
+  }
+
+  private static DataValue of(DataType type, StateNode node, Floors floors) {
+    StateNode content = node.child(StateNode.CONTENT);
     return switch (type) {
-      case COUNTER -> new Number(WriterTotals.sum(content.dots()));
-      case HLL -> new Number(BigInteger.valueOf(SketchUnion.merge(content.dots()).estimate()));
+      case COUNTER -> new Number(WriterTotals.sum(content.dots(), floors));
+      case HLL ->
+          new Number(BigInteger.valueOf(SketchUnion.merge(content.dots(), floors).estimate()));
       case SET, GSET -> new Elements(elements(node));
       case REGISTER -> new Text(TimedText.latest(content.dots()));
       case FLAG -> new Flag(content.exists());
-      case MAP -> new Fields(fields(node));
+      case MAP -> new Fields(fields(node, floors));
     };
   }
 
@@ -59,13 +66,14 @@ public sealed interface DataValue {
     return elements;
   }
 
-  private static SortedMap<Field, DataValue> fields(StateNode map) {
+  private static SortedMap<Field, DataValue> fields(StateNode map, Floors floors) {
     SortedMap<Field, DataValue> fields = new TreeMap<>();
     map.below()
         .forEach(
             (name, node) -> {
               if (node.exists())
-                Field.parse(name).ifPresent(field -> fields.put(field, of(field.type(), node)));
+                Field.parse(name)
+                    .ifPresent(field -> fields.put(field, of(field.type(), node, floors.of(name))));
             });
     return fields;
   }

@@ -6,6 +6,9 @@ import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.Blob;
 import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * An estimate of the number of distinct elements, with the estimator of Ertl 2017 ("New cardinality
@@ -125,25 +128,34 @@ public record HyperLogLog(Blob registers) {
   }
 
   /**
-   * Reads what {@link #encoded} returned.
+   * The union of some results of {@link #encoded}. Most are small, so they share their registers.
    *
-   * @throws MalformedBytesException if the bytes are not a sketch
+   * @throws MalformedBytesException if one is not a sketch
    */
-  static HyperLogLog decode(Blob encoded) {
-    ByteReader in = ByteReader.of(encoded.bytes());
-    int precision = in.readByte();
-    if (precision < MIN_PRECISION || precision > MAX_PRECISION)
-      throw new MalformedBytesException("a sketch with precision " + precision);
-    byte[] runs = new byte[1 << precision];
+  static HyperLogLog unionOf(List<Blob> encoded) {
+    Map<Integer, byte[]> byPrecision = new TreeMap<>();
+    for (Blob sketch : encoded) {
+      ByteReader in = ByteReader.of(sketch.bytes());
+      int precision = in.readByte();
+      if (precision < MIN_PRECISION || precision > MAX_PRECISION)
+        throw new MalformedBytesException("a sketch with precision " + precision);
+      readInto(byPrecision.computeIfAbsent(precision, it -> new byte[1 << it]), precision, in);
+    }
+    return byPrecision.values().stream()
+        .map(runs -> new HyperLogLog(Blob.wrap(runs)))
+        .reduce(HyperLogLog::merge)
+        .orElse(EMPTY);
+  }
+
+  private static void readInto(byte[] runs, int precision, ByteReader in) {
     long index = 0;
     for (int i = in.readCount(MIN_REGISTER_BYTES); i > 0; i--) {
       index += in.readVarLong();
       int run = in.readByte();
       if (index < 0 || index >= runs.length || run > longestRun(precision))
         throw new MalformedBytesException("register " + index + " has the run " + run);
-      runs[(int) index] = (byte) run;
+      runs[(int) index] = (byte) Math.max(runs[(int) index], run);
     }
     in.expectEnd();
-    return new HyperLogLog(Blob.wrap(runs));
   }
 }

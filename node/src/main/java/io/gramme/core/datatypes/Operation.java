@@ -2,8 +2,10 @@ package io.gramme.core.datatypes;
 
 import io.gramme.core.causality.SortedEntries;
 import io.gramme.core.causality.StateEdit;
+import io.gramme.core.causality.StateNode;
 import io.gramme.core.causality.VersionVector;
 import io.gramme.core.model.Blob;
+import io.gramme.core.model.DataType;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -12,9 +14,6 @@ import java.util.TreeSet;
 
 /** A change of a value with a convergent data type. A replica applies all of it or nothing. */
 public sealed interface Operation {
-
-  /** The name of the node with the content of a counter, register, flag or HyperLogLog. */
-  Blob CONTENT = Blob.EMPTY;
 
   /**
    * The changes to the state.
@@ -36,6 +35,11 @@ public sealed interface Operation {
   /** Whether the operation removes something, so that it needs what the client has read. */
   default boolean isRemoving() {
     return removes() > 0;
+  }
+
+  /** Whether the operation removes the key, a counter or a map, and so may need a {@link Reset}. */
+  default boolean isResetting() {
+    return false;
   }
 
   /** Whether the operation assigns a register, so that its time decides. */
@@ -140,8 +144,12 @@ public sealed interface Operation {
     }
   }
 
-  /** Removes fields from a map, then updates others. */
-  record UpdateMap(SortedMap<Field, Operation> updated, SortedSet<Field> removed)
+  /**
+   * Removes fields from a map, then updates others.
+   *
+   * @param reset that of the whole key; a nested update has none
+   */
+  record UpdateMap(SortedMap<Field, Operation> updated, SortedSet<Field> removed, Reset reset)
       implements Operation {
 
     public UpdateMap {
@@ -149,15 +157,38 @@ public sealed interface Operation {
       removed = Collections.unmodifiableSortedSet(new TreeSet<>(removed));
     }
 
+    /** The update as a client sends it. */
+    public UpdateMap(SortedMap<Field, Operation> updated, SortedSet<Field> removed) {
+      this(updated, removed, Reset.NONE);
+    }
+
     @Override
     public StateEdit toEdit(VersionVector seen) {
+      return toEdit(seen, reset.removedOfCounter(seen)).carrying(reset.floors());
+    }
+
+    private StateEdit toEdit(VersionVector seen, VersionVector counted) {
       SortedMap<Blob, StateEdit> fields = new TreeMap<>();
-      for (Field field : removed) fields.put(field.text(), StateEdit.remove(seen));
+      for (Field field : removed)
+        fields.put(
+            field.text(), StateEdit.remove(field.type() == DataType.COUNTER ? counted : seen));
       updated.forEach(
           (field, operation) ->
               fields.merge(
-                  field.text(), operation.toEdit(seen), (remove, update) -> update.removing(seen)));
+                  field.text(),
+                  operation instanceof UpdateMap map
+                      ? map.toEdit(seen, counted)
+                      : operation.toEdit(seen),
+                  (remove, update) -> update.removing(remove.removed())));
       return StateEdit.below(SortedEntries.copyOf(fields));
+    }
+
+    @Override
+    public boolean isResetting() {
+      for (Field field : removed)
+        if (field.type() == DataType.COUNTER || field.type() == DataType.MAP) return true;
+      for (Operation nested : updated.values()) if (nested.isResetting()) return true;
+      return false;
     }
 
     @Override
@@ -182,10 +213,21 @@ public sealed interface Operation {
   }
 
   /** Deletes the key. */
-  record Delete() implements Operation {
+  record Delete(Reset reset) implements Operation {
+
+    /** The delete as a client sends it. */
+    public Delete() {
+      this(Reset.NONE);
+    }
+
     @Override
     public StateEdit toEdit(VersionVector seen) {
-      return StateEdit.remove(seen);
+      return StateEdit.remove(reset.removedOfCounter(seen)).carrying(reset.floors());
+    }
+
+    @Override
+    public boolean isResetting() {
+      return true;
     }
 
     @Override
@@ -200,6 +242,6 @@ public sealed interface Operation {
   }
 
   private static StateEdit content(StateEdit edit) {
-    return StateEdit.below(SortedEntries.of(CONTENT, edit));
+    return StateEdit.below(SortedEntries.of(StateNode.CONTENT, edit));
   }
 }

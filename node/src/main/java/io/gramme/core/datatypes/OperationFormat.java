@@ -29,6 +29,9 @@ public final class OperationFormat {
   private static final int UPDATE_MAP = 5;
   private static final int DELETE = 6;
 
+  /** Since format 6. The reset follows, and then an operation of another kind. */
+  private static final int WITH_RESET = 7;
+
   /** More levels than a request may have. */
   private static final int MAX_DEPTH = 32;
 
@@ -37,6 +40,8 @@ public final class OperationFormat {
   /** The operation as the payload of a write. */
   public static DataTypeUpdate encode(DataType type, Operation operation) {
     ByteWriter out = ByteWriter.growing(64);
+    Reset reset = Reset.of(operation);
+    if (!reset.isNone()) reset.writeTo(out.writeByte(WITH_RESET));
     write(operation, out);
     return new DataTypeUpdate(type, Blob.wrap(out.toByteArray()), operation.isRepeatable());
   }
@@ -88,6 +93,7 @@ public final class OperationFormat {
       case ADD_TO_SKETCH -> new AddToSketch(in.readByte(), readBlobs(in));
       case UPDATE_MAP -> new UpdateMap(readUpdated(in, depth + 1), readRemoved(in));
       case DELETE -> new Delete();
+      case WITH_RESET -> Reset.readFrom(in).addedTo(read(in, depth + 1));
       default -> throw new MalformedBytesException("unknown operation " + kind);
     };
   }

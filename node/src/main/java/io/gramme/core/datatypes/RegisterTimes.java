@@ -48,7 +48,7 @@ public final class RegisterTimes {
     List<Blob> names = map.below().keys();
     for (int i = 0; i < names.size(); i++) {
       StateNode field = map.below().values().get(i);
-      SortedEntries<Dot, Blob> texts = field.child(Operation.CONTENT).dots();
+      SortedEntries<Dot, Blob> texts = field.child(StateNode.CONTENT).dots();
       if (texts.size() > 1 && texts.containsKey(update) && is(DataType.REGISTER, names.get(i)))
         latest = HybridTime.latest(latest, TimedText.winningOver(update, texts));
       else if (texts.isEmpty() && is(DataType.MAP, names.get(i)))
@@ -65,7 +65,7 @@ public final class RegisterTimes {
   public static StateEdit raising(Operation operation) {
     SortedMap<Blob, StateEdit> below = new TreeMap<>();
     if (operation instanceof Operation.Assign it)
-      below.put(Operation.CONTENT, StateEdit.change(new TimedText(it.text())::raise));
+      below.put(StateNode.CONTENT, StateEdit.change(new TimedText(it.text())::raise));
     if (operation instanceof Operation.UpdateMap map)
       map.updated().forEach((field, inner) -> below.put(field.text(), raising(inner)));
     return new StateEdit(

@@ -36,8 +36,7 @@ public final class StateAsValue {
     if (siblings.dataType().isEmpty()) return siblings;
     DataType type = siblings.dataType().get();
     var state = siblings.state();
-    Payload payload =
-        state.exists() ? shown.apply(DataValue.of(type, state.root())) : new Tombstone();
+    Payload payload = state.exists() ? shown.apply(DataValue.of(type, state)) : new Tombstone();
     List<Version> versions = new ArrayList<>(having(Value.class, siblings));
     versions.add(merged(siblings, payload));
     versions.sort(Comparator.comparing(Version::dot));
@@ -47,7 +46,8 @@ public final class StateAsValue {
   /** Each sibling can change the merged state, so the dot, which becomes a tag, depends on all. */
   private static Version merged(Siblings siblings, Payload payload) {
     Version first = siblings.versions().get(0);
-    if (siblings.size() == 1) return new Version(first.dot(), first.time(), first.past(), payload);
+    if (siblings.size() == 1)
+      return new Version(first.dot(), first.time(), first.past(), payload, first.lineage());
     long hash = 0;
     for (Version version : siblings.versions())
       hash =

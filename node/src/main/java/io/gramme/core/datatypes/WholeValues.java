@@ -1,6 +1,7 @@
 package io.gramme.core.datatypes;
 
 import io.gramme.core.causality.SortedEntries;
+import io.gramme.core.causality.State;
 import io.gramme.core.causality.StateEdit;
 import io.gramme.core.causality.StateNode;
 import io.gramme.core.causality.VersionVector;
@@ -33,8 +34,8 @@ public final class WholeValues {
   }
 
   /** The sketch in the state of a HyperLogLog. Its {@link DataValue} is only the estimate. */
-  public static HyperLogLog sketchOf(StateNode node) {
-    return SketchUnion.merge(node.child(Operation.CONTENT).dots());
+  public static HyperLogLog sketchOf(State state) {
+    return SketchUnion.merge(state.root().child(StateNode.CONTENT).dots(), state.floors());
   }
 
   private static Operation operationOf(DataValue value) {
@@ -45,6 +46,6 @@ public final class WholeValues {
   }
 
   private static StateEdit content(Blob payload) {
-    return StateEdit.below(SortedEntries.of(Operation.CONTENT, StateEdit.put(payload)));
+    return StateEdit.below(SortedEntries.of(StateNode.CONTENT, StateEdit.put(payload)));
   }
 }

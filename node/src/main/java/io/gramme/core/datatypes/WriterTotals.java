@@ -1,39 +1,52 @@
 package io.gramme.core.datatypes;
 
 import io.gramme.core.causality.Dot;
+import io.gramme.core.causality.Floors;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.SortedEntries;
 import io.gramme.core.causality.StateEdit.ContentChange;
+import io.gramme.core.causality.Total;
 import io.gramme.core.model.Blob;
 import java.math.BigInteger;
 
 /**
- * Adds an amount to a counter. A counter has one total per writer id, so that merges count each
- * increment once.
+ * Adds an amount to a counter. A counter has one {@link Total} per writer id, so that merges count
+ * each increment once.
  */
 record WriterTotals(long amount) implements ContentChange {
 
   @Override
   public SortedEntries<Dot, Blob> apply(SortedEntries<Dot, Blob> totals, Dot dot, HybridTime time) {
+    return added(totals, dot, 0);
+  }
+
+  @Override
+  public SortedEntries<Dot, Blob> applyInFormat6(
+      SortedEntries<Dot, Blob> totals, Floors floors, Dot dot, HybridTime time) {
+    return added(totals, dot, dot.counter() == 1 ? 0 : dot.counter());
+  }
+
+  private SortedEntries<Dot, Blob> added(SortedEntries<Dot, Blob> totals, Dot dot, long newRun) {
+    Total own = new Total(dot, newRun, BigInteger.valueOf(amount));
+    for (int i = 0; i < totals.size(); i++) {
+      if (totals.keys().get(i).writerId() != dot.writerId()) continue;
+      Total earlier = Total.of(totals.keys().get(i), totals.values().get(i));
+      own = new Total(dot, earlier.run(), own.amount().add(earlier.amount()));
+    }
     SortedEntries<Dot, Blob> others = totals.only(it -> it.writerId() != dot.writerId());
-    BigInteger own = sum(totals.only(it -> it.writerId() == dot.writerId()));
-    Blob total = encoded(own.add(BigInteger.valueOf(amount)));
-    return others.with(SortedEntries.of(dot, total));
+    return others.with(SortedEntries.of(dot, own.payload()));
   }
 
-  /** The value of a counter. */
-  static BigInteger sum(SortedEntries<Dot, Blob> totals) {
-    return totals.values().stream()
-        .map(WriterTotals::read)
-        .reduce(BigInteger.ZERO, BigInteger::add);
+  /** The value of a counter with these floors. */
+  static BigInteger sum(SortedEntries<Dot, Blob> totals, Floors floors) {
+    BigInteger sum = BigInteger.ZERO;
+    for (int i = 0; i < totals.size(); i++)
+      sum = sum.add(floors.unread(Total.of(totals.keys().get(i), totals.values().get(i))));
+    return sum;
   }
 
-  /** The payload of one total. */
+  /** The payload of a total that never continues. */
   static Blob encoded(BigInteger total) {
     return Blob.wrap(total.toByteArray());
-  }
-
-  private static BigInteger read(Blob total) {
-    return new BigInteger(total.bytes());
   }
 }

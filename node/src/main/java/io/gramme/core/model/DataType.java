@@ -41,6 +41,11 @@ public enum DataType {
     return this != GSET && this != HLL;
   }
 
+  /** Whether a value can contain a total or a sketch, which stands for many updates. */
+  public boolean accumulates() {
+    return this == COUNTER || this == MAP || this == HLL;
+  }
+
   /** Parses the result of {@link #text}. */
   public static Optional<DataType> parse(String text) {
     return Optional.ofNullable(BY_TEXT.get(text));

@@ -183,7 +183,7 @@ record VersionRules(
     if (!accepts(update.type())) return new Change.Refuse(Reason.WRONG_DATA_TYPE);
     Operation operation = OperationFormat.decode(update);
     // The new state would supersede the value, which no client has read.
-    if (operation instanceof Operation.Increment && hasCurrentValue())
+    if (update.type() == DataType.COUNTER && hasCurrentValue())
       return new Change.Refuse(Reason.WRONG_DATA_TYPE);
     VersionVector dots = record.siblings().seen();
     RequestEntries stored = dots.requests();
@@ -383,6 +383,7 @@ record VersionRules(
     if (stored.isEmpty()) return true;
     if (stored.get() != DataType.COUNTER) return false;
     return payload instanceof Tombstone
+        || !record.siblings().state().exists()
         || hasCurrentValue() && !record.siblings().hasStateBeyond(seen);
   }
 

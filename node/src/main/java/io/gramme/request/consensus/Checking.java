@@ -6,6 +6,7 @@ import io.gramme.core.causality.Proposals;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.causality.WriteIdentity;
+import io.gramme.core.datatypes.Reset;
 import io.gramme.core.datatypes.StateAsValue;
 import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Payload;
@@ -57,7 +58,7 @@ record Checking(
       return new Decided(new Decision.NothingToDelete());
     if (proposed.isEmpty() && changesNothing(shown) && terms.isChosen().test(shown))
       return new Decided(new Decision.Chosen(Siblings.of(shown.versions().get(0).with(payload()))));
-    Version proposal = Proposals.after(found, payload(), turn, proposed);
+    Version proposal = proposal(payload(), turn, proposed);
     return followsSameVersions(proposal)
         ? new Propose(proposal)
         : refused(new Refusal.OutcomeUnknown());
@@ -98,13 +99,25 @@ record Checking(
         payload() instanceof Value value && own.payload() instanceof Value stored
             ? value.expiring(stored.expiry())
             : new Tombstone();
-    return new Propose(Proposals.after(found, same, turn, earlier));
+    return new Propose(proposal(same, turn, earlier));
+  }
+
+  /** A delete of counters or of a sketch is a reset of all that the majority stores. */
+  private Version proposal(Payload payload, Proposals.Turn turn, List<Version> earlier) {
+    Version proposal = Proposals.after(found, payload, turn, earlier);
+    return found
+        .dataType()
+        .filter(type -> type.accumulates() && proposal.isTombstone())
+        .map(type -> Reset.floorsOf(type, found.state()).toDelete(type, proposal.dot()))
+        .map(proposal::with)
+        .orElse(proposal);
   }
 
   private Optional<Refusal> obstacle() {
     boolean replacesState =
         payload() instanceof Value
             && found.dataType().isPresent()
+            && !found.isDeleted()
             && !found.asOf(nowMillis).hasOrdinaryValue();
     if (replacesState || Ballots.ballotOf(found) > 0)
       return Optional.of(new Refusal.WrongDataType());

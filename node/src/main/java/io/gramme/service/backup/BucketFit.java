@@ -2,8 +2,11 @@ package io.gramme.service.backup;
 
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.causality.Ballots;
+import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
+import io.gramme.core.datatypes.Reset;
 import io.gramme.core.model.DataType;
+import io.gramme.core.model.DataTypeState;
 import io.gramme.service.data.OldCounters;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +36,7 @@ record BucketFit(
     if (isOldCounter(item) && item.siblings().hasExpiringState())
       return theType("has no counters that expire");
     List<Version> versions = item.siblings().versions();
-    if (!writesFormat6 && versions.stream().anyMatch(Version::needsFormat6))
+    if (!writesFormat6 && needsFormat6(item.siblings()))
       return Optional.of(
           "the records need format 6, which this ring does not use yet: upgrade all its members to"
               + " 0.7.0 or later, then continue");
@@ -44,6 +47,16 @@ record BucketFit(
     return isConditional || versions.stream().allMatch(each -> Ballots.ballotOf(each) > 0)
         ? Optional.empty()
         : theType("is consistent, but that of the records is not");
+  }
+
+  private static boolean needsFormat6(Siblings siblings) {
+    for (Version version : siblings.versions()) {
+      if (version.needsFormat6()) return true;
+      if (version.payload() instanceof DataTypeState state
+          && state.type().accumulates()
+          && Reset.needsFormat6(state.type(), Siblings.of(version).state())) return true;
+    }
+    return false;
   }
 
   private static boolean hasBallot(Version version) {

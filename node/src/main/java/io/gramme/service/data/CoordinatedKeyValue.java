@@ -292,6 +292,14 @@ public final class CoordinatedKeyValue implements KeyValue {
   }
 
   @Override
+  public Optional<DataType> resettableType(Key key) {
+    if (!view.writesFormat6()) return Optional.empty();
+    return OldCounters.canBeIn(key.bucket())
+        ? Optional.of(DataType.COUNTER).filter(it -> !isLastWriteWins(key))
+        : planners.dataType(key).filter(DataType::accumulates);
+  }
+
+  @Override
   public CompletionStage<WriteOutcome> update(
       Key key, Context seen, Operation operation, WriteOptions options) {
     return (OldCounters.canBeIn(key.bucket())

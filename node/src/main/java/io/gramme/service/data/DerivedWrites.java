@@ -3,6 +3,7 @@ package io.gramme.service.data;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.datatypes.Operation;
+import io.gramme.core.model.DataType;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Value;
 import io.gramme.request.consensus.ConditionalWrite;
@@ -35,6 +36,12 @@ public interface DerivedWrites {
   boolean isLastWriteWins(Key key);
 
   /**
+   * The type of a key that can contain counters or a sketch, whose {@link Resets} follow a read.
+   * Empty for other keys, and until the ring writes format 6.
+   */
+  Optional<DataType> resettableType(Key key);
+
+  /**
    * Writes a value.
    *
    * @param seen the context of the client's last read, {@link Context#NONE} for none
@@ -55,7 +62,7 @@ public interface DerivedWrites {
 
   /**
    * Updates a key whose bucket has a convergent data type. In the type {@code default}, it
-   * increments an old counter.
+   * increments an old counter. {@link Resets} prepares the removes of clients.
    *
    * @param seen the context of the client's last read; removes concern only what it covers
    */
@@ -75,7 +82,9 @@ public interface DerivedWrites {
                     found,
                     options,
                     untilMillis,
-                    seen -> update(key, seen, operation, options));
+                    seen ->
+                        new Resets(this, key, options)
+                            .updateFound(found.siblings(), seen, operation));
               return outcome instanceof ReadOutcome.NotFound
                   ? update(key, Context.NONE, operation, options)
                   : refused(((ReadOutcome.Refused) outcome).why());
@@ -116,7 +125,8 @@ public interface DerivedWrites {
    */
   default CompletionStage<WriteOutcome> deleteFound(
       Key key, Siblings read, Context seen, WriteOptions options) {
-    return delete(key, seen, options)
+    return new Resets(this, key, options)
+        .deleteFound(read, seen)
         .thenApply(
             outcome ->
                 outcome instanceof WriteOutcome.Written && read.isDeleted()

@@ -27,7 +27,7 @@ public final class PendingRemoves {
   private static Version drop(Version version, Predicate<List<String>> isDropped) {
     if (!(version.payload() instanceof DataTypeState content)) return version;
     StateNode root = drop(version.state().root(), List.of(), isDropped);
-    Blob state = Blob.wrap(new State(version.seen(), root).encoded());
+    Blob state = Blob.wrap(new State(version.seen(), root, version.state().floors()).encoded());
     return new Version(
         version.dot(),
         version.time(),

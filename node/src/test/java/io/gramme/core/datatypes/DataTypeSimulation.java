@@ -14,10 +14,12 @@ import io.gramme.core.causality.VersionVector;
 import io.gramme.core.codec.ByteReader;
 import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.model.DataType;
+import io.gramme.core.model.Expiry;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -47,7 +49,11 @@ final class DataTypeSimulation {
     /** The remove of a field deletes the pending removes of its elements. */
     PENDING_REMOVES_DELETED_WITH_FIELD,
     /** A key counts as deleted only if each of its siblings is. */
-    SEPARATELY_DELETED_SIBLINGS
+    SEPARATELY_DELETED_SIBLINGS,
+    /** A reset only removes the totals that its client has read. */
+    NO_FLOORS,
+    /** A reset runs although its node could not find the totals that the client has read. */
+    OUTDATED_RESET
   }
 
   private static final int REPLICAS = 4;
@@ -65,6 +71,10 @@ final class DataTypeSimulation {
     }
   }
 
+  /** An update as its node sends it, with what the client and the node have read. */
+  private record Request(
+      RandomUpdate expected, Operation sent, Knowledge read, Set<Dot> readByNode) {}
+
   private static final class Replica {
     final List<Disk> backups = new ArrayList<>(List.of(Disk.EMPTY));
     Disk disk = Disk.EMPTY;
@@ -79,11 +89,17 @@ final class DataTypeSimulation {
   private final List<Knowledge> messages = new ArrayList<>();
   private final List<Knowledge> reads = new ArrayList<>(List.of(Knowledge.NONE));
   private final List<State> states = new ArrayList<>(List.of(State.EMPTY));
+  private final List<Request> resets = new ArrayList<>();
+
+  /** Earlier updates have the form of version 0.6.0, and reset nothing. */
+  private final int format6Since;
+
   private int clock;
 
   DataTypeSimulation(long seed, Fault fault) {
     this.random = new Random(seed);
     this.fault = fault;
+    this.format6Since = random.nextInt(3) * 5;
     restartAll();
   }
 
@@ -107,7 +123,7 @@ final class DataTypeSimulation {
     else if (what < 75) messages.add(replica.disk.shared());
     else if (what < 82 && isConnected && !messages.isEmpty())
       receive(other, messages.get(random.nextInt(messages.size())));
-    else if (what < 92) read(replica, isConnected ? other : replica);
+    else if (what < 92) reads.add(merged(replica, isConnected ? other : replica));
     else if (what < 95) separate(replica);
     else if (what < 98) replaceDisk(replica);
     else if (replicas.stream().allMatch(it -> it.side == 0)) reap(replica);
@@ -116,13 +132,38 @@ final class DataTypeSimulation {
   }
 
   private void update(Replica replica) {
-    RandomUpdate update = new RandomUpdate(random);
+    if (!resets.isEmpty() && random.nextInt(6) == 0) {
+      Request late = resets.get(random.nextInt(resets.size()));
+      if (!late.sent().isRepeatable()) resets.remove(late);
+      apply(replica, late);
+      return;
+    }
+    RandomUpdate update =
+        random.nextInt(15) == 0 ? RandomUpdate.delete() : new RandomUpdate(random);
     Knowledge read =
         random.nextInt(10) < 6 ? reads.get(random.nextInt(reads.size())) : replica.disk.shared();
-    apply(replica, update, read);
+    if (!update.operation.isResetting()) {
+      apply(replica, new Request(update, update.operation, read, Set.of()));
+      return;
+    }
+    if (clock < format6Since) return;
+    Knowledge byNode = merged(replica, replicas.get(random.nextInt(REPLICAS)));
+    // It runs at once, or later at any replica, also twice.
+    prepared(update, random.nextBoolean() ? byNode : read, byNode)
+        .ifPresent(random.nextBoolean() ? resets::add : it -> apply(replica, it));
   }
 
-  private void apply(Replica replica, RandomUpdate expected, Knowledge read) {
+  private Optional<Request> prepared(RandomUpdate update, Knowledge read, Knowledge byNode) {
+    Request plain = new Request(update, update.operation, read, Set.of());
+    if (fault == Fault.NO_FLOORS) return Optional.of(plain);
+    return Reset.prepare(DataType.MAP, update.operation, read.siblings().seen(), byNode.siblings())
+        .map(sent -> new Request(update, sent, read, byNode.known()))
+        .or(() -> Optional.of(plain).filter(it -> fault == Fault.OUTDATED_RESET));
+  }
+
+  private void apply(Replica replica, Request request) {
+    RandomUpdate expected = request.expected();
+    Knowledge read = request.read();
     LocalRecord before = replica.disk.record();
     HybridTime now =
         HybridTime.ofMillis(clock + random.nextInt(10))
@@ -132,15 +173,18 @@ final class DataTypeSimulation {
         before.update(
             new LocalRecord.Update(
                 DataType.MAP,
-                sentTwice(expected.operation).toEdit(seen),
+                sentTwice(request.sent()).toEdit(seen),
                 seen,
                 now,
-                dot -> RequestEntries.NONE),
+                dot -> RequestEntries.NONE,
+                Expiry.NEVER,
+                Long.MAX_VALUE,
+                clock >= format6Since),
             replica.incarnation,
             random::nextLong);
     Version version = written.version();
     Set<Dot> past = replica.disk.known();
-    truth.add(version, expected, past, read.known());
+    truth.add(version, expected, past, read.known(), request.readByNode());
     assertThat(version.time()).isGreaterThan(truth.latest(past));
     Set<Dot> known = new HashSet<>(past);
     known.add(version.dot());
@@ -165,7 +209,7 @@ final class DataTypeSimulation {
             nested instanceof Operation.Increment it
                 ? new Operation.Increment(2 * it.amount())
                 : nested);
-    return new Operation.UpdateMap(new TreeMap<>(twice), map.removed());
+    return new Operation.UpdateMap(new TreeMap<>(twice), map.removed(), map.reset());
   }
 
   private LocalRecord withFault(
@@ -189,11 +233,11 @@ final class DataTypeSimulation {
     replica.disk = new Disk(fault == Fault.LAST_WRITE_WINS ? merged.newestOnly() : merged, known);
   }
 
-  private void read(Replica one, Replica two) {
+  private static Knowledge merged(Replica one, Replica two) {
     Set<Dot> known = new HashSet<>(one.disk.known());
     known.addAll(two.disk.known());
     Siblings merged = one.disk.record().siblings().merge(two.disk.record().siblings());
-    reads.add(new Knowledge(merged, known));
+    return new Knowledge(merged, known);
   }
 
   /** Makes a backup, and begins or ends a partition of the network. */
@@ -212,13 +256,15 @@ final class DataTypeSimulation {
   /** All replicas agree on a deleted key, no message is under way, and the reaper deletes it. */
   private void reap(Replica replica) {
     for (Replica it : replicas) receive(replica, it.disk.shared());
-    apply(replica, RandomUpdate.delete(), replica.disk.shared());
+    Knowledge all = replica.disk.shared();
+    apply(replica, prepared(RandomUpdate.delete(), all, all).orElseThrow());
     assertThat(replica.disk.record().siblings().isDeleted()).isTrue();
     restartAll();
   }
 
   private void restartAll() {
     messages.clear();
+    resets.clear();
     replicas.clear();
     for (int i = 0; i < REPLICAS; i++) {
       replicas.add(new Replica());
@@ -231,7 +277,9 @@ final class DataTypeSimulation {
     State state = siblings.state();
     states.add(state);
     Map<List<String>, String> expected = truth.value(replica.disk.known());
-    assertThat(TrueUpdates.shownBy(state)).isEqualTo(expected);
+    Map<List<String>, String> shown = TrueUpdates.shownBy(state);
+    assertThat(truth.wrongCount(shown.remove(TrueUpdates.COUNTER), replica.disk.known())).isEmpty();
+    assertThat(shown).isEqualTo(expected);
     assertThat(isDeleted(siblings)).isEqualTo(!siblings.isEmpty() && expected.isEmpty());
     assertThat(siblings.versions().stream().map(version -> version.dot().writerId()))
         .doesNotHaveDuplicates();

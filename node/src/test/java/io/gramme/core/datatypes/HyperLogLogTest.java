@@ -45,7 +45,7 @@ class HyperLogLogTest {
   @Test
   void survivesEncoding() {
     HyperLogLog sketch = HyperLogLog.of(14, elements(0, 1_000));
-    assertThat(HyperLogLog.decode(sketch.encoded())).isEqualTo(sketch);
+    assertThat(HyperLogLog.unionOf(List.of(sketch.encoded()))).isEqualTo(sketch);
   }
 
   private static List<Blob> elements(int from, int to) {

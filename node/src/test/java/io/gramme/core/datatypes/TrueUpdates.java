@@ -1,14 +1,18 @@
 package io.gramme.core.datatypes;
 
 import io.gramme.core.causality.Dot;
+import io.gramme.core.causality.Floors;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.State;
 import io.gramme.core.causality.StateNode;
 import io.gramme.core.causality.Version;
+import io.gramme.core.model.Blob;
 import io.gramme.core.model.DataType;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +34,7 @@ public final class TrueUpdates {
    * @param removed for each removed path, the updates that its client had read
    * @param puts texts by path
    * @param amount amount of the increment, or null
+   * @param readByNode updates that the node had read before it sent a reset
    */
   record Update(
       Dot dot,
@@ -37,13 +42,17 @@ public final class TrueUpdates {
       HybridTime time,
       Map<List<String>, Set<Dot>> removed,
       Map<List<String>, String> puts,
-      Long amount) {}
+      Long amount,
+      Set<Dot> readByNode) {}
 
   private static final Comparator<List<String>> BY_PATH =
       (one, other) -> Arrays.compare(one.toArray(String[]::new), other.toArray(String[]::new));
 
   /** The path of the only counter. */
   public static final List<String> COUNTER = List.of("visits_counter", "");
+
+  /** The path of its field. */
+  public static final List<String> COUNTER_FIELD = COUNTER.subList(0, 1);
 
   private static final List<String> REGISTER = List.of("name_register", "");
 
@@ -55,14 +64,22 @@ public final class TrueUpdates {
    * @param version version that it created
    * @param past updates that the replica had seen
    * @param read updates that the client had read
+   * @param readByNode updates that the node had read before it sent a reset
    */
-  public void add(Version version, RandomUpdate update, Set<Dot> past, Set<Dot> read) {
+  public void add(
+      Version version, RandomUpdate update, Set<Dot> past, Set<Dot> read, Set<Dot> readByNode) {
     Map<List<String>, Set<Dot>> removed = new TreeMap<>(BY_PATH);
     for (List<String> path : update.removed) removed.put(path, read);
+    if (removed.containsKey(COUNTER_FIELD) && !readByNode.isEmpty()) {
+      Set<Dot> both = new HashSet<>(read);
+      both.addAll(readByNode);
+      removed.put(COUNTER_FIELD, both);
+    }
     // An assignment replaces the texts that its client has read, also if it is removed later.
     if (update.puts.containsKey(REGISTER)) removed.put(REGISTER, read);
     Update added =
-        new Update(version.dot(), past, version.time(), removed, update.puts, update.amount);
+        new Update(
+            version.dot(), past, version.time(), removed, update.puts, update.amount, readByNode);
     if (updates.put(added.dot(), added) != null)
       throw new AssertionError("the dot " + added.dot() + " names two updates");
   }
@@ -74,7 +91,7 @@ public final class TrueUpdates {
         .reduce(HybridTime.ZERO, HybridTime::latest);
   }
 
-  /** The value of a replica that knows these updates, by path. */
+  /** The value of a replica that knows these updates, by path, without {@link #COUNTER}. */
   public Map<List<String>, String> value(Set<Dot> known) {
     Map<List<String>, Update> latest = new HashMap<>();
 
@@ -86,21 +103,75 @@ public final class TrueUpdates {
     }
     Map<List<String>, String> value = new TreeMap<>(BY_PATH);
     latest.forEach((path, update) -> value.put(path, update.puts().get(path)));
-    count(known).ifPresent(sum -> value.put(COUNTER, sum));
     return value;
   }
 
-  /** The part of {@link #value} at {@link #COUNTER}. */
-  public Optional<String> count(Set<Dot> known) {
-    Map<Long, Dot> lastCounts = new HashMap<>();
-    for (Dot dot : known)
-      if (updates.get(dot).amount() != null)
-        lastCounts.merge(dot.writerId(), dot, (a, b) -> a.counter() > b.counter() ? a : b);
-    return lastCounts.values().stream()
-        .filter(dot -> !isRemoved(dot, COUNTER, known))
-        .map(this::total)
-        .reduce(Long::sum)
-        .map(String::valueOf);
+  /**
+   * What is wrong with a counter. It must be the sum of the increments that no known reset has
+   * read.
+   *
+   * @param shown null if the counter does not exist
+   */
+  public Optional<String> wrongCount(String shown, Set<Dot> known) {
+    Set<Dot> removed = new HashSet<>();
+    known.forEach(dot -> removed.addAll(resetBy(dot)));
+    Set<Dot> announced = announcedBy(known);
+    Map<Long, List<Dot>> byWriter = new HashMap<>();
+    known.stream()
+        .filter(dot -> updates.get(dot).amount() != null)
+        .sorted(Comparator.reverseOrder())
+        .forEach(dot -> byWriter.computeIfAbsent(dot.writerId(), it -> new ArrayList<>()).add(dot));
+    byWriter.values().removeIf(latestFirst -> removed.contains(latestFirst.get(0)));
+    Set<Long> sums = Set.of(0L);
+    for (List<Dot> latestFirst : byWriter.values()) {
+      Set<Long> further = new HashSet<>();
+      for (long share : shares(latestFirst, removed, announced))
+        sums.forEach(sum -> further.add(sum + share));
+      sums = further;
+    }
+    boolean isRight =
+        byWriter.isEmpty() ? shown == null : shown != null && sums.contains(Long.valueOf(shown));
+    return isRight
+        ? Optional.empty()
+        : Optional.of("the count " + shown + ", not " + (byWriter.isEmpty() ? null : sums));
+  }
+
+  /**
+   * The sum of one writer's increments that are not removed. Further sums are right only while the
+   * replica lacks an earlier reset that the node of a known one had read. The later reset may then
+   * have a part of its effect, or rely on it for a run that has ended.
+   */
+  private Set<Long> shares(List<Dot> latestFirst, Set<Dot> removed, Set<Dot> announced) {
+    boolean hasEnded = announced.contains(latestFirst.get(0));
+    Set<Long> shares = new HashSet<>();
+    long sum = 0;
+    for (Dot dot : latestFirst) {
+      if (hasEnded || announced.contains(dot) || removed.contains(dot)) shares.add(sum);
+      if (!hasEnded && removed.contains(dot)) return shares;
+      sum += updates.get(dot).amount();
+    }
+    shares.add(sum);
+    return shares;
+  }
+
+  /** The updates that the resets remove which the nodes of these updates had read. */
+  private Set<Dot> announcedBy(Set<Dot> known) {
+    Set<Dot> announced = new HashSet<>();
+    Set<Dot> visited = new HashSet<>(known);
+    Deque<Dot> open = new ArrayDeque<>(known);
+    while (!open.isEmpty()) {
+      for (Dot dot : updates.get(open.pop()).readByNode()) {
+        if (!visited.add(dot)) continue;
+        announced.addAll(resetBy(dot));
+        open.push(dot);
+      }
+    }
+    return announced;
+  }
+
+  private Set<Dot> resetBy(Dot dot) {
+    Map<List<String>, Set<Dot>> removed = updates.get(dot).removed();
+    return removed.getOrDefault(COUNTER_FIELD, removed.getOrDefault(List.of(), Set.of()));
   }
 
   /** What a map shows, in the form of {@link #value}. */
@@ -112,6 +183,10 @@ public final class TrueUpdates {
   public static Map<List<String>, String> shownBy(DataType type, State state) {
     Map<List<String>, String> value = new TreeMap<>(BY_PATH);
     collect(List.of(), type, state.root(), value);
+    Floors floors = state.floors().of(Blob.utf8(COUNTER.get(0)));
+    StateNode totals = state.root().child(Blob.utf8(COUNTER.get(0))).child(StateNode.CONTENT);
+    value.computeIfPresent(
+        COUNTER, (path, none) -> WriterTotals.sum(totals.dots(), floors).toString());
     return value;
   }
 
@@ -130,33 +205,12 @@ public final class TrueUpdates {
   }
 
   private static String contentOf(DataType type, StateNode content) {
-    return switch (type) {
-      case COUNTER -> WriterTotals.sum(content.dots()).toString();
-      case REGISTER -> TimedText.latest(content.dots()).text();
-      default -> "";
-    };
+    return type == DataType.REGISTER ? TimedText.latest(content.dots()).text() : "";
   }
 
   private static Update later(Update one, Update two) {
     Comparator<Update> order = Comparator.comparing(Update::time).thenComparing(Update::dot);
     return order.compare(one, two) > 0 ? one : two;
-  }
-
-  /**
-   * The total of one writer after one of its increments: the amount, and the total before it unless
-   * that was removed.
-   */
-  private long total(Dot dot) {
-    Update update = updates.get(dot);
-    Set<Dot> known = new HashSet<>(update.past());
-    known.add(dot);
-    return update.amount()
-        + update.past().stream()
-            .filter(it -> it.writerId() == dot.writerId() && updates.get(it).amount() != null)
-            .max(Comparator.comparing(Dot::counter))
-            .filter(earlier -> !isRemoved(earlier, COUNTER, known))
-            .map(this::total)
-            .orElse(0L);
   }
 
   private boolean isRemoved(Dot dot, List<String> path, Set<Dot> known) {

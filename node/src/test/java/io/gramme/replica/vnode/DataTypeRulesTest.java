@@ -91,7 +91,7 @@ class DataTypeRulesTest {
   }
 
   private static long total(LocalRecord record) {
-    DataValue value = DataValue.of(DataType.COUNTER, record.siblings().state().root());
+    DataValue value = DataValue.of(DataType.COUNTER, record.siblings().state());
     BigInteger total = ((DataValue.Number) value).value();
     return total.longValueExact();
   }

@@ -123,8 +123,7 @@ final class ExpiringReplica {
 
   /** The elements that a read of a set returns. */
   List<String> readAt(int second) {
-    DataValue value =
-        DataValue.of(DataType.SET, siblings().asOf(time(second).millis()).state().root());
+    DataValue value = DataValue.of(DataType.SET, siblings().asOf(time(second).millis()).state());
     return ((DataValue.Elements) value).values().stream().map(Blob::text).toList();
   }
 

@@ -207,7 +207,7 @@ class ExpiringStateTest {
   }
 
   private static long total(ExpiringReplica replica) {
-    DataValue value = DataValue.of(DataType.COUNTER, replica.siblings().state().root());
+    DataValue value = DataValue.of(DataType.COUNTER, replica.siblings().state());
     return ((DataValue.Number) value).value().longValueExact();
   }
 }

@@ -11,6 +11,7 @@ import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.VersionVector;
 import io.gramme.core.datatypes.Operation;
 import io.gramme.core.datatypes.OperationFormat;
+import io.gramme.core.datatypes.Reset;
 import io.gramme.core.datatypes.StateAsValue;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.Expiry;
@@ -58,6 +59,23 @@ class OldCounterRulesTest {
   void rejectsValueOverACounterAlsoWithItsContext() {
     LocalRecord counter = written(NONE, increment(5));
     assertThat(write(counter, read(counter), Value.text("apples"))).isEqualTo(WRONG_TYPE);
+  }
+
+  @Test
+  void acceptsValueOverTheFloorsOfADeletedCounter() {
+    LocalRecord counter = written(NONE, increment(5));
+    Operation reset =
+        Reset.prepare(DataType.COUNTER, new Operation.Delete(), read(counter), counter.siblings())
+            .orElseThrow();
+    Payload delete = OperationFormat.encode(DataType.COUNTER, reset);
+    LocalRecord deleted = stored(write(NONE, read(counter), delete));
+
+    assertThat(shown(written(merged(counter, deleted), Value.text("apples")).siblings()))
+        .containsExactly("apples");
+    assertThat(shown(merged(written(counter, increment(1)), deleted).siblings()))
+        .containsExactly("1");
+    assertThat(write(merged(counter, written(NONE, Value.text("pears"))), read(counter), delete))
+        .isEqualTo(WRONG_TYPE);
   }
 
   @Test

@@ -61,7 +61,7 @@ class RepeatedUpdateTest {
     running.run(first.repeated(), add("x"));
     paused.run(first, add("x"));
     paused.run(request(), running.context(), remove("x"));
-    assertThat(DataValue.of(DataType.SET, paused.siblings().state().root())).isEqualTo(elements());
+    assertThat(DataValue.of(DataType.SET, paused.siblings().state())).isEqualTo(elements());
     assertThat(afterExchange(DataType.SET)).isEqualTo(elements());
   }
 
@@ -72,8 +72,7 @@ class RepeatedUpdateTest {
     RuledReplica empty = new RuledReplica(Reconciliation.KEEP_SIBLINGS, 4);
     empty.run(request(), running.context(), remove("x"));
     paused.exchange(empty);
-    assertThat(DataValue.of(DataType.SET, empty.siblings().state().root()))
-        .isEqualTo(elements("y"));
+    assertThat(DataValue.of(DataType.SET, empty.siblings().state())).isEqualTo(elements("y"));
     assertThat(afterExchange(DataType.SET)).isEqualTo(elements("y"));
     assertThat(paused.siblings().state().pendingRemoves()).isZero();
   }
@@ -225,7 +224,7 @@ class RepeatedUpdateTest {
   }
 
   private DataValue merged() {
-    return DataValue.of(DataType.SET, running.siblings().merge(paused.siblings()).state().root());
+    return DataValue.of(DataType.SET, running.siblings().merge(paused.siblings()).state());
   }
 
   private WriteIdentity request() {
@@ -234,7 +233,7 @@ class RepeatedUpdateTest {
 
   private DataValue afterExchange(DataType type) {
     paused.exchange(running);
-    return DataValue.of(type, paused.siblings().state().root());
+    return DataValue.of(type, paused.siblings().state());
   }
 
   private static Payload add(String... elements) {

@@ -216,9 +216,7 @@ final class MapHistory {
   }
 
   static Set<Field> fieldsOf(Siblings siblings) {
-    return ((DataValue.Fields) DataValue.of(DataType.MAP, siblings.state().root()))
-        .values()
-        .keySet();
+    return ((DataValue.Fields) DataValue.of(DataType.MAP, siblings.state())).values().keySet();
   }
 
   static String text(Set<Field> fields) {

@@ -229,7 +229,7 @@ public final class RepeatingClients implements Clients {
   }
 
   private static boolean lacksTea(Siblings set) {
-    var elements = (DataValue.Elements) DataValue.of(DataType.SET, set.state().root());
+    var elements = (DataValue.Elements) DataValue.of(DataType.SET, set.state());
     return !elements.values().contains(TEA);
   }
 

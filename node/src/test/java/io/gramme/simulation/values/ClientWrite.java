@@ -2,13 +2,16 @@ package io.gramme.simulation.values;
 
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.WriteIdentity;
+import io.gramme.core.model.DataType;
 import io.gramme.request.coordination.Refusal;
+import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.simulation.KeyValue;
 import io.gramme.simulation.Machine;
 import io.gramme.simulation.NodeProcess;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -111,17 +114,32 @@ final class ClientWrite {
     Machine machine = process.machine;
     Content sent = attempt.content();
     if (clock.isEmpty()) record(sent, process, process.node.clock().time().earliestMillis());
-    new KeyValue(process)
-        .put(
-            item.key(),
-            known.context(),
-            sent.payload(),
-            cluster.writing(item, machine, attempt.identity(), queued),
-            outcome -> {
-              promise.onOutcome(outcome);
-              if (clock.isEmpty()) answered(sent, process);
-              if (stopAwaiting(attempt)) onOutcome(attempt, outcome.asOf(machine.wallMillis()));
-            });
+    WriteOptions options = cluster.writing(item, machine, attempt.identity(), queued);
+    Consumer<WriteOutcome> onOutcome =
+        outcome -> {
+          if (clock.isEmpty()) answered(sent, process);
+          if (stopAwaiting(attempt)) onOutcome(attempt, outcome.asOf(machine.wallMillis()));
+        };
+    if (isReset(sent))
+      new ClientReset(cluster, item, sent, process)
+          .send(known.context(), options, promise, onOutcome);
+    else
+      new KeyValue(process)
+          .put(
+              item.key(),
+              known.context(),
+              sent.payload(),
+              options,
+              outcome -> {
+                promise.onOutcome(outcome);
+                onOutcome.accept(outcome);
+              });
+  }
+
+  private boolean isReset(Content sent) {
+    return item.type().filter(DataType::accumulates).isPresent()
+        && !known.context().seen().isEmpty()
+        && sent.update().orElseThrow().operation().isResetting();
   }
 
   private boolean stopAwaiting(Attempt attempt) {
@@ -150,6 +168,10 @@ final class ClientWrite {
       }
       ClientRequest request = requests.of(attempt.content().payload());
       order.ifPresent(it -> it.onWritten(request, requests.isRepeated(request)));
+      end();
+      return;
+    }
+    if (outcome instanceof WriteOutcome.NothingToDelete) {
       end();
       return;
     }

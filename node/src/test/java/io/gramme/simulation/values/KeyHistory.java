@@ -123,8 +123,9 @@ final class KeyHistory {
    * Records the version that a node creates for a request.
    *
    * @param before versions that the node stored before
+   * @param readByNode versions that the origin had read before it sent a reset
    */
-  void created(ClientRequest request, Version version, Siblings before) {
+  void created(ClientRequest request, Version version, Siblings before, Events readByNode) {
     Events seen =
         request.hasContext() ? request.seenVersions() : seenWithoutContext(before, version);
     Events past = updates.isPresent() ? coveredBy(before) : seen.and(losersOf(before, version));
@@ -136,14 +137,15 @@ final class KeyHistory {
                 version,
                 request,
                 Set.copyOf(dotsOf(past)),
-                Set.copyOf(dotsOf(request.seenVersions()))));
+                Set.copyOf(dotsOf(request.seenVersions())),
+                Set.copyOf(dotsOf(readByNode))));
   }
 
   /** Records the version of a copy whose time an origin has raised. */
   void raised(ClientRequest request, Version version, Siblings before) {
     requests.onRaise(request, version);
     if (updates.isEmpty()) {
-      created(request, version, before);
+      created(request, version, before, Events.NONE);
       return;
     }
     Events past = coveredBy(before);

@@ -157,7 +157,7 @@ final class Recorder implements Observer {
       world.count(ValueEvent.RAISED_WRITES, 1);
       history.raised(request, version, held);
     } else {
-      history.created(request, version, held);
+      history.created(request, version, held, history.requests().readBefore(creation.payload()));
     }
   }
 

@@ -39,11 +39,13 @@ final class RequestHistory {
   private final Item item;
 
   private final Map<Object, ClientRequest> requests = new IdentityHashMap<>();
+  private final Map<Payload, Events> readBeforeResets = new IdentityHashMap<>();
   private final List<End> ends = new ArrayList<>();
 
   /** The copies by the numbers of their versions. */
   private final List<Copy> copies = new ArrayList<>();
 
+  private int begun;
   private Events applied = Events.NONE;
 
   /** The requests of which a replica has received a repeat. */
@@ -70,7 +72,7 @@ final class RequestHistory {
         earlier = earlier.and(end.request());
     var request =
         new ClientRequest(
-            requests.size(),
+            begun++,
             content.payload() instanceof Tombstone,
             hasContext,
             seen,
@@ -84,6 +86,16 @@ final class RequestHistory {
   /** Records that the client has its result. */
   void ended(ClientRequest request, Object origin, long latestClockMillis) {
     ends.add(new End(request.number(), origin, latestClockMillis));
+  }
+
+  /** Records the payload that a node sends for a reset, after it has read some versions. */
+  void prepared(ClientRequest request, Payload payload, Events read) {
+    requests.put(payload, request);
+    readBeforeResets.put(payload, read);
+  }
+
+  Events readBefore(Payload payload) {
+    return readBeforeResets.getOrDefault(payload, Events.NONE);
   }
 
   ClientRequest of(Payload payload) {

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -43,16 +42,18 @@ final class UpdateHistory {
    *
    * @param past updates that the replica had seen
    * @param read updates that the client had read
+   * @param readByNode updates that the node had read before it sent a reset
    */
-  void add(Version version, ClientRequest request, Set<Dot> past, Set<Dot> read) {
-    increments.add(version, updateOf(request), past, read);
+  void add(
+      Version version, ClientRequest request, Set<Dot> past, Set<Dot> read, Set<Dot> readByNode) {
+    increments.add(version, updateOf(request), past, read, readByNode);
     requests.put(version.dot(), request);
     pasts.put(version.dot(), past);
   }
 
   /** Records a version that only raises the times of the texts of a request. */
   void addRaise(Version version, ClientRequest request, Set<Dot> past) {
-    increments.add(version, RandomUpdate.none(), past, Set.of());
+    increments.add(version, RandomUpdate.none(), past, Set.of(), Set.of());
     raises.put(version.dot(), request);
   }
 
@@ -78,8 +79,10 @@ final class UpdateHistory {
     List<Dot> known = versions.stream().filter(requests::containsKey).toList();
     Map<List<String>, String> shown = new HashMap<>(TrueUpdates.shownBy(type, siblings.state()));
     String count = shown.remove(TrueUpdates.COUNTER);
-    String sum = increments.count(Set.copyOf(versions)).orElse(null);
-    if (!Objects.equals(count, sum)) return Optional.of("the count " + count + ", not " + sum);
+    Optional<String> wrongCount = increments.wrongCount(count, Set.copyOf(versions));
+    if (wrongCount.isPresent()) return wrongCount;
+    if (shown.containsKey(TrueUpdates.COUNTER_FIELD) != (count != null))
+      return Optional.of("the field of the counter does not match the count " + count);
     List<ClientRequest> all = known.stream().map(requests::get).distinct().toList();
     for (List<String> path : paths(all, shown)) {
       Optional<String> wrong = wrongPart(path, Optional.ofNullable(shown.get(path)), all, known);
@@ -91,6 +94,7 @@ final class UpdateHistory {
   private static Set<List<String>> paths(List<ClientRequest> all, Map<List<String>, String> shown) {
     Set<List<String>> paths = new HashSet<>(shown.keySet());
     for (ClientRequest request : all) paths.addAll(updateOf(request).puts().keySet());
+    paths.remove(TrueUpdates.COUNTER_FIELD);
     return paths;
   }
 

@@ -41,6 +41,11 @@ final class WritePromise {
     return isRequired;
   }
 
+  /** The request needs a read first, for which W nodes may be too few. */
+  void cancel() {
+    isAnswered = true;
+  }
+
   void onOutcome(WriteOutcome outcome) {
     isAnswered = true;
     if (!(outcome instanceof WriteOutcome.Refused refused)) return;

@@ -1,6 +1,7 @@
 package io.gramme.cli.copy.importing;
 
 import io.gramme.cli.copy.records.Content;
+import io.gramme.core.causality.Floors;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.ImportWriter;
 import io.gramme.core.causality.Siblings;
@@ -8,6 +9,7 @@ import io.gramme.core.causality.StateEdit;
 import io.gramme.core.causality.Version;
 import io.gramme.core.causality.VersionVector;
 import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.datatypes.Reset;
 import io.gramme.core.datatypes.WholeValues;
 import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Tombstone;
@@ -49,7 +51,12 @@ record KeyVersions(ImportWriter writer, long nowMillis) {
       versions.add(writer.version(versions.size(), latest, past, new Tombstone()));
     versions.add(
         writer.state(
-            versions.size(), latest, past, content.dataType().get(), editOf(content), end));
+            versions.size(),
+            latest,
+            past,
+            content.dataType().get(),
+            editOf(content).carrying(floorsOf(replaced)),
+            end));
     return new Siblings(versions);
   }
 
@@ -71,6 +78,18 @@ record KeyVersions(ImportWriter writer, long nowMillis) {
     } catch (MalformedBytesException e) {
       throw new RejectedKeyException("its state is invalid: " + e.getMessage());
     }
+  }
+
+  /**
+   * A reset that the copy supersedes must still apply to concurrent increments. Only a ring that
+   * stores floors is sure to accept them.
+   */
+  private static Floors floorsOf(Siblings replaced) {
+    return replaced
+        .dataType()
+        .filter(type -> type.accumulates() && !replaced.state().floors().isEmpty())
+        .map(type -> Reset.floorsOf(type, replaced.state()))
+        .orElse(Floors.NONE);
   }
 
   private HybridTime now() {

@@ -2,7 +2,7 @@ package io.gramme.cli.copy.records;
 
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Siblings;
-import io.gramme.core.causality.StateNode;
+import io.gramme.core.causality.State;
 import io.gramme.core.causality.Version;
 import io.gramme.core.datatypes.DataValue;
 import io.gramme.core.datatypes.HyperLogLog;
@@ -31,12 +31,12 @@ public sealed interface Content {
     if (stored.isEmpty() || stored.isDeleted()) return ABSENT;
     if (stored.dataType().isEmpty()) return Values.of(stored.distinct().versions().stream());
     DataType type = stored.dataType().get();
-    StateNode root = stored.state().root();
-    if (type == DataType.HLL) return new Sketch(WholeValues.sketchOf(root), stored.stateExpiry());
-    Typed typed = new Typed(type, DataValue.of(type, root), stored.stateExpiry());
+    State state = stored.state();
+    if (type == DataType.HLL) return new Sketch(WholeValues.sketchOf(state), stored.stateExpiry());
+    Typed typed = new Typed(type, DataValue.of(type, state), stored.stateExpiry());
     if (!stored.hasOrdinaryValue()) return typed;
     Values values = Values.of(stored.values().filter(it -> it.payload() instanceof Value));
-    return root.exists() ? new Mixed(typed, values) : values;
+    return state.exists() ? new Mixed(typed, values) : values;
   }
 
   /** The ordinary values, and the tombstones among them. */

@@ -89,7 +89,7 @@ class OutrankingTest extends WriteRoundFixture {
     for (boolean isFirst : List.of(true, false)) {
       var state =
           isFirst ? raised.state().merge(other.state()) : other.state().merge(raised.state());
-      assertThat(DataValue.of(DataType.MAP, state.root())).isEqualTo(valueOf(expected.siblings()));
+      assertThat(DataValue.of(DataType.MAP, state)).isEqualTo(valueOf(expected.siblings()));
     }
   }
 
@@ -172,7 +172,7 @@ class OutrankingTest extends WriteRoundFixture {
   }
 
   private static DataValue valueOf(Siblings siblings) {
-    return DataValue.of(DataType.MAP, siblings.state().root());
+    return DataValue.of(DataType.MAP, siblings.state());
   }
 
   private static WriteIdentity at(long millis) {
