@@ -40,7 +40,10 @@ public record Resets(DerivedWrites store, Key key, WriteOptions options) {
     Operation delete = new Operation.Delete();
     if (!needsRead(seen, delete)) return store.delete(key, seen, options);
     long untilMillis = store.nowMillis() + options.timeout().toMillis();
-    return read(seen, reading, untilMillis)
+    // The delete of a value follows a failed read too, and needs time of its own.
+    ReadOptions first =
+        canBeOldCounter() ? reading.within(options.timeout().dividedBy(2)) : reading;
+    return read(seen, first, untilMillis)
         .thenCompose(read -> until(untilMillis).onRead(read, seen, delete, untilMillis));
   }
 
