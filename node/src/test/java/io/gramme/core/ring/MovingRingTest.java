@@ -116,8 +116,10 @@ class MovingRingTest {
     assertThat(ring.gaining(0)).containsExactly(ANN);
     assertThat(ring.range(0, ANN)).contains(new ReplicaCountRange(3, Integer.MAX_VALUE));
     List<Integer> from = List.of(0, 0, 0, 0);
-    assertThat(PreviousLayouts.leading(two, List.of(BEFORE), from, 3, Set.of(), Set.of()).moves(0)).isTrue();
-    assertThat(PreviousLayouts.leading(two, List.of(BEFORE), from, 3, Set.of(CAT), Set.of()).moves(0))
+    assertThat(PreviousLayouts.leading(two, List.of(BEFORE), from, 3, Set.of(), Set.of()).moves(0))
+        .isTrue();
+    assertThat(
+            PreviousLayouts.leading(two, List.of(BEFORE), from, 3, Set.of(CAT), Set.of()).moves(0))
         .isFalse();
   }
 
