@@ -54,7 +54,7 @@ final class SiblingHistory {
       replacement = Optional.of(this);
     }
 
-    /** The price of a forced switch: a version that the read has missed can win over this one. */
+    /** Row "a sibling, or its removal": a version that the read has missed can win. */
     private List<Version> ended() {
       return stored.stream().allMatch(past::covers) ? promised : List.of();
     }
