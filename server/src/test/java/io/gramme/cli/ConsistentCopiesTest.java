@@ -237,7 +237,7 @@ class ConsistentCopiesTest {
     RestoreRun whole =
         run(source, "restore", "--whole-cluster", "--from", source.backups(), "--data", data);
     assertThat(whole.err()).startsWith("Warning: consistent types lose their guarantee");
-    assertThat(data.resolve("identity")).content().startsWith("format=5\n");
+    assertThat(data.resolve("identity")).content().startsWith("format=6\n");
   }
 
   @Test

@@ -63,7 +63,7 @@ class FeedCopiesTest {
         run(source, "restore", "--whole-cluster", "--from", source.backups(), "--data", data);
 
     assertThat(run.err()).contains("change feeds receive 410").doesNotContain("consistent");
-    assertThat(data.resolve("identity")).content().startsWith("format=5\n");
+    assertThat(data.resolve("identity")).content().startsWith("format=6\n");
   }
 
   private static void assertCopied(RestoreRun run, LocalRing ring) throws Exception {
