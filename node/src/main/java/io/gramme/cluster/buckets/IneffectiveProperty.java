@@ -30,7 +30,7 @@ public record IneffectiveProperty(String name, boolean isOverruled) {
   private static final String NO_SEARCH = "Gramme has no search";
   private static final String NO_PRUNING = "Gramme does not prune contexts by this limit";
   private static final String NOT_CONSISTENT =
-      "two simultaneous conditional writes can both succeed; create a new bucket type with it";
+      "a read can return an outdated value; create a new bucket type with it";
   private static final String OVERRULED =
       "a consistent type asks a majority of the primaries, which sync each write";
   private static final String ALLOW_MULT = "allow_mult";
