@@ -61,7 +61,7 @@ class ConsistentCopiesTest {
   void importOfExportRecreatesOnlyConsistentTypesAsConsistent() throws Exception {
     source.createType("leases", "'consistent':true,'gramme_expires_in':60");
     source.createType("legacy", "'allow_mult':false");
-    source.configure("/types/legacy", "'consistent':true");
+    source.importProperties("legacy", "'consistent':true");
     String lease = "/types/leases/buckets/b/keys/lease";
     String endless = "/types/leases/buckets/b/keys/endless";
     source.change(
@@ -208,7 +208,7 @@ class ConsistentCopiesTest {
   @Test
   void restoreWarnsAndKeepsRevisionsOrRejectsAnOrdinaryType() throws Exception {
     source.createType("stored", "");
-    source.configure("/types/stored", "'consistent':true");
+    source.importProperties("stored", "'consistent':true");
     String key = "/types/names/buckets/users/keys/ann";
     source.change(put(key, "17"));
     String revision = source.get(key).header(REVISION).orElseThrow();

@@ -206,6 +206,11 @@ public final class LocalRing {
     change(json("PUT", path + "/props", "{'props':{" + properties + "}}"));
   }
 
+  /** Changes a type without keys as an import does, which also stores properties without effect. */
+  void importProperties(String type, String properties) throws NodeUnreachableException {
+    change(json("PUT", "/admin/restore/properties?type=" + type, "{'props':{" + properties + "}}"));
+  }
+
   static ObjectRequest json(String method, String path, String document) {
     return ObjectRequest.of(method, path)
         .with("Content-Type", "application/json")

@@ -63,6 +63,7 @@ final class RandomContents {
     ring.createType("plain", "'allow_mult':" + random.nextBoolean() + "," + anyProperty());
     for (String type : List.of("default", "siblings", "plain")) {
       if (random.nextBoolean()) ring.configure("/types/" + type, anyProperty());
+      if (random.nextInt(3) == 0) ring.importProperties(type, unknownProperty());
       for (String name : NAMES) add(ring, type, name, List.of());
     }
     ring.configure(COUNTERS, "'allow_mult':true");
@@ -93,8 +94,11 @@ final class RandomContents {
             "'n_val':1",
             "'n_val':" + (1 + random.nextInt(4)),
             "'r':'one','notfound_ok':false",
-            "'gramme_durability':'buffered'",
-            "'team':{'share':0." + (1 + random.nextInt(9)) + ",'ids':[1,5000000000]}"));
+            "'gramme_durability':'buffered'"));
+  }
+
+  private String unknownProperty() {
+    return "'team':{'share':0." + (1 + random.nextInt(9)) + ",'ids':[1,5000000000]}";
   }
 
   /** Writes, overwrites, updates and deletes random keys. One replica or hint is sufficient. */
