@@ -36,6 +36,13 @@ record KnownParameters(Set<String> names) {
   private static final KnownParameters OF_INCREMENT = OF_KEY.and("returnvalue");
   private static final KnownParameters OF_BATCH = OF_DELETE.without("token");
   private static final KnownParameters OF_LIST = OF_DATA.and("quorum max continuation");
+  private static final KnownParameters OF_BUCKETS = OF_LIST.and("buckets");
+  private static final KnownParameters OF_KEYS = OF_LIST.and("keys");
+  private static final KnownParameters OF_BUCKET = OF_KEYS.and("props");
+  private static final KnownParameters OF_CHANGES = OF_DATA.and("cursor max wait");
+  private static final KnownParameters OF_RECORDS = OF_DATA.and("names confirm");
+  private static final KnownParameters OF_RANGES = OF_DATA.and("partition after confirm");
+  private static final KnownParameters OF_INDEXES = OF_DATA.and("quorum");
   private static final KnownParameters OF_PROPERTIES = OF_DATA.and("props force");
   private static final KnownParameters OF_QUERY =
       OF_DATA
@@ -80,7 +87,7 @@ record KnownParameters(Set<String> names) {
     if (route instanceof Route.OfBucket bucket) return ofBucket(request, bucket.part());
     if (route instanceof Route.OfIndex) return OF_QUERY;
     if (!(route instanceof Route.OfType type)) return OF_DATA;
-    return type.part() == Route.OfType.Part.BUCKETS ? OF_LIST.and("buckets") : OF_PROPERTIES;
+    return type.part() == Route.OfType.Part.BUCKETS ? OF_BUCKETS : OF_PROPERTIES;
   }
 
   private static KnownParameters ofKey(Request request, Route.OfKey.Content content) {
@@ -95,16 +102,15 @@ record KnownParameters(Set<String> names) {
   private static KnownParameters ofBucket(Request request, Route.OfBucket.Part part) {
     boolean isPost = request.method().equals("POST");
     return switch (part) {
-      case ITSELF ->
-          isPost ? OF_WRITE : request.isRead() ? OF_LIST.and("keys props") : OF_PROPERTIES;
-      case KEYS -> isPost ? OF_WRITE : OF_LIST.and("keys");
+      case ITSELF -> isPost ? OF_WRITE : request.isRead() ? OF_BUCKET : OF_PROPERTIES;
+      case KEYS -> isPost ? OF_WRITE : OF_KEYS;
       case PROPERTIES -> OF_PROPERTIES;
       case DATATYPES -> OF_UPDATE;
       case BATCH -> OF_BATCH;
-      case CHANGES -> OF_DATA.and("cursor max wait");
-      case RECORDS -> OF_DATA.and("names confirm");
-      case RANGES -> OF_DATA.and("partition after confirm");
-      case INDEXES -> OF_DATA.and("quorum");
+      case CHANGES -> OF_CHANGES;
+      case RECORDS -> OF_RECORDS;
+      case RANGES -> OF_RANGES;
+      case INDEXES -> OF_INDEXES;
       case PERMISSIONS -> OF_DATA;
     };
   }
