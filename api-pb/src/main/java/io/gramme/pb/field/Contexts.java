@@ -36,6 +36,6 @@ public final class Contexts {
    * response with those of the next read.
    */
   public static ByteString of(Context context) {
-    return Bytes.of(Blob.wrap(new Context(context.seen(), "").toBytes()));
+    return Bytes.of(Blob.wrap(context.withoutPreference().toBytes()));
   }
 }

@@ -19,7 +19,6 @@ import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.request.coordination.read.ReadTargets;
 import io.gramme.service.data.KeyValue;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -130,8 +129,8 @@ public final class TokenSession implements KeyValue {
             failure -> {
               if (failure.isPresent())
                 return CompletableFuture.completedStage(new WriteOutcome.Refused(failure.get()));
-              Duration left = Duration.ofMillis(Math.max(1, untilMillis - nowMillis()));
-              return written(key, store.writeIf(key, write, reading, options.within(left)));
+              WriteOptions rest = options.within(timeLeft(untilMillis));
+              return written(key, store.writeIf(key, write, reading, rest));
             });
   }
 

@@ -13,7 +13,7 @@ import java.util.zip.CRC32C;
  *
  * @param seen all versions that the read returned or that they supersede
  * @param fastest name of the node that answered the read first and should coordinate the write
- *     (Dynamo §5); empty for no preference
+ *     (Dynamo §5); empty for no preference. See also {@link #ofOldCounter}
  */
 public record Context(VersionVector seen, String fastest) {
 
@@ -22,6 +22,23 @@ public record Context(VersionVector seen, String fastest) {
 
   private static final int FORMAT = 1;
   private static final int CHECKSUM_BYTES = 4;
+
+  /** No node has this name, so version 0.6.0 takes it for no preference. */
+  private static final String OLD_COUNTER = "#";
+
+  /** This context, which tells a delete that it has read a counter under an ordinary key. */
+  public Context ofOldCounter() {
+    return new Context(seen, OLD_COUNTER);
+  }
+
+  public boolean isOfOldCounter() {
+    return fastest.equals(OLD_COUNTER);
+  }
+
+  /** This context without the name of a node. */
+  public Context withoutPreference() {
+    return isOfOldCounter() ? this : new Context(seen, "");
+  }
 
   /**
    * Whether both contexts cover the same versions. A request entry can name a dot that is pruned,

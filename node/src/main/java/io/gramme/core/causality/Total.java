@@ -10,14 +10,14 @@ import java.math.BigInteger;
  * run ends when its writer sees that its total is removed.
  *
  * @param dot the last increment
- * @param run counter of the first increment's dot; 0 for the first dot of a writer id, for imports,
- *     and before format 6
+ * @param run counter of the first increment's dot. Before format 6, no total shows whether it
+ *     continues an earlier one, so each begins a run
  */
 public record Total(Dot dot, long run, BigInteger amount) {
 
   /** Reads the payload of a dot. */
   public static Total of(Dot dot, Blob payload) {
-    if (!namesRun(payload)) return new Total(dot, 0, new BigInteger(payload.bytes()));
+    if (!namesRun(payload)) return new Total(dot, dot.counter(), new BigInteger(payload.bytes()));
     ByteReader in = ByteReader.of(payload.bytes());
     in.readByte();
     in.readByte();
@@ -31,7 +31,7 @@ public record Total(Dot dot, long run, BigInteger amount) {
 
   public Blob payload() {
     Blob bytes = Blob.wrap(amount.toByteArray());
-    if (run == 0) return bytes;
+    if (run == dot.counter()) return bytes;
     ByteWriter out = ByteWriter.growing(16 + bytes.size()).writeByte(0).writeByte(0);
     return Blob.wrap(out.writeVarLong(run).writeBlob(bytes).toByteArray());
   }

@@ -164,23 +164,13 @@ public sealed interface Operation {
 
     @Override
     public StateEdit toEdit(VersionVector seen) {
-      return toEdit(seen, reset.removedOfCounter(seen)).carrying(reset.floors());
-    }
-
-    private StateEdit toEdit(VersionVector seen, VersionVector counted) {
       SortedMap<Blob, StateEdit> fields = new TreeMap<>();
-      for (Field field : removed)
-        fields.put(
-            field.text(), StateEdit.remove(field.type() == DataType.COUNTER ? counted : seen));
+      for (Field field : removed) fields.put(field.text(), StateEdit.remove(seen));
       updated.forEach(
           (field, operation) ->
               fields.merge(
-                  field.text(),
-                  operation instanceof UpdateMap map
-                      ? map.toEdit(seen, counted)
-                      : operation.toEdit(seen),
-                  (remove, update) -> update.removing(remove.removed())));
-      return StateEdit.below(SortedEntries.copyOf(fields));
+                  field.text(), operation.toEdit(seen), (remove, update) -> update.removing(seen)));
+      return StateEdit.below(SortedEntries.copyOf(fields)).carrying(reset.floors());
     }
 
     @Override
@@ -222,7 +212,7 @@ public sealed interface Operation {
 
     @Override
     public StateEdit toEdit(VersionVector seen) {
-      return StateEdit.remove(reset.removedOfCounter(seen)).carrying(reset.floors());
+      return StateEdit.remove(seen).carrying(reset.floors());
     }
 
     @Override

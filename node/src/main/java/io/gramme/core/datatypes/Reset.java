@@ -25,13 +25,14 @@ import java.util.TreeMap;
  * What the node that receives a remove has read of the counters in it. No replica could add that: a
  * concurrent increment may already have replaced the total that the client has read.
  *
- * @param read all that the node has read. A counter that the operation names loses this, because
- *     the floors of an earlier reset may be gone, and a replica may still lack that reset
+ * @param read versions that the coordinating replica merges first; none if the context stands for
+ *     all their effects. The floors of an earlier reset may be gone, so no replica may have this
+ *     reset without that one
  * @param floors the totals and the floors of the removed counters
  */
-public record Reset(VersionVector read, Floors floors) {
+public record Reset(Siblings read, Floors floors) {
 
-  public static final Reset NONE = new Reset(VersionVector.EMPTY, Floors.NONE);
+  public static final Reset NONE = new Reset(Siblings.NONE, Floors.NONE);
 
   /**
    * The operation with its reset.
@@ -47,16 +48,15 @@ public record Reset(VersionVector read, Floors floors) {
       return Optional.of(operation).filter(it -> !voidsUnread(context, read));
     if (!siblings.seen().covers(context.withoutRequests())) return Optional.empty();
     Reading reading = new Reading(context);
-    boolean isNamed = type == DataType.COUNTER || operation instanceof UpdateMap;
     Floors floors =
         operation instanceof UpdateMap map
             ? reading.ofUpdate(map, read.root(), read.floors())
-            : reading.ofRemoved(type, isNamed, read.root(), read.floors());
+            : reading.ofRemoved(type, type == DataType.COUNTER, read.root(), read.floors());
     if (reading.hasChanged) return Optional.empty();
-    VersionVector all = read.seen().withoutRequests();
-    boolean addsToContext = isNamed && !context.covers(all);
+    boolean addsToContext =
+        !context.covers(read.seen().withoutRequests()) || read.pendingRemoves() > 0;
     return Optional.of(
-        new Reset(addsToContext ? all : VersionVector.EMPTY, floors).addedTo(operation));
+        new Reset(addsToContext ? siblings : Siblings.NONE, floors).addedTo(operation));
   }
 
   /** The floors for a write that replaces all of a state. */
@@ -89,7 +89,8 @@ public record Reset(VersionVector read, Floors floors) {
         .anyMatch(part -> part.hasFoldedAnyOf(context) && !part.hasFoldedAnyOf(deleted));
   }
 
-  static Reset of(Operation operation) {
+  /** The reset of an operation; {@link #NONE} if it has none. */
+  public static Reset of(Operation operation) {
     if (operation instanceof UpdateMap map) return map.reset();
     return operation instanceof Delete delete ? delete.reset() : NONE;
   }
@@ -104,17 +105,13 @@ public record Reset(VersionVector read, Floors floors) {
     return read.isEmpty() && floors.isEmpty();
   }
 
-  VersionVector removedOfCounter(VersionVector context) {
-    return context.join(read);
-  }
-
   void writeTo(ByteWriter out) {
     read.writeTo(out);
     floors.writeTo(out);
   }
 
   static Reset readFrom(ByteReader in) {
-    return new Reset(VersionVector.readFrom(in), Floors.readFrom(in));
+    return new Reset(Siblings.readFrom(in), Floors.readFrom(in));
   }
 
   /** Collects the floors of the counters that an operation removes. */
@@ -176,7 +173,7 @@ public record Reset(VersionVector read, Floors floors) {
     }
 
     private boolean hasReadBeginOf(Total total) {
-      return context.counterOf(total.dot().writerId()) >= Math.max(1, total.run());
+      return context.counterOf(total.dot().writerId()) >= total.run();
     }
   }
 }

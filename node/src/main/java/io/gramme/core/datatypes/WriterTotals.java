@@ -17,21 +17,24 @@ record WriterTotals(long amount) implements ContentChange {
 
   @Override
   public SortedEntries<Dot, Blob> apply(SortedEntries<Dot, Blob> totals, Dot dot, HybridTime time) {
-    return added(totals, dot, 0);
+    return added(totals, dot, false);
   }
 
   @Override
   public SortedEntries<Dot, Blob> applyInFormat6(
       SortedEntries<Dot, Blob> totals, Floors floors, Dot dot, HybridTime time) {
-    return added(totals, dot, dot.counter() == 1 ? 0 : dot.counter());
+    return added(totals, dot, true);
   }
 
-  private SortedEntries<Dot, Blob> added(SortedEntries<Dot, Blob> totals, Dot dot, long newRun) {
-    Total own = new Total(dot, newRun, BigInteger.valueOf(amount));
+  private SortedEntries<Dot, Blob> added(
+      SortedEntries<Dot, Blob> totals, Dot dot, boolean inFormat6) {
+    Total own = new Total(dot, dot.counter(), BigInteger.valueOf(amount));
     for (int i = 0; i < totals.size(); i++) {
       if (totals.keys().get(i).writerId() != dot.writerId()) continue;
-      Total earlier = Total.of(totals.keys().get(i), totals.values().get(i));
-      own = new Total(dot, earlier.run(), own.amount().add(earlier.amount()));
+      Blob payload = totals.values().get(i);
+      Total earlier = Total.of(totals.keys().get(i), payload);
+      long run = inFormat6 || Total.namesRun(payload) ? earlier.run() : own.run();
+      own = new Total(dot, run, own.amount().add(earlier.amount()));
     }
     SortedEntries<Dot, Blob> others = totals.only(it -> it.writerId() != dot.writerId());
     return others.with(SortedEntries.of(dot, own.payload()));

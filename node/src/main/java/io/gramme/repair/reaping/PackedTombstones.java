@@ -13,8 +13,10 @@ import java.util.List;
 /**
  * Tombstones as bytes, which take a fraction of the memory of objects. After many deletes, up to a
  * million wait for {@code reap-delay} at the same time.
+ *
+ * @param hasSurplus whether an entry {@linkplain LeafEntry#mayBeSurplus may be a surplus}
  */
-public record PackedTombstones(Blob bytes) {
+public record PackedTombstones(Blob bytes, boolean hasSurplus) {
 
   /** A bucket is written only if it differs from the previous one. */
   static PackedTombstones of(List<DeletedKey> tombstones) {
@@ -29,7 +31,9 @@ public record PackedTombstones(Blob bytes) {
           .writeLong(each.entry().digest())
           .writeVarLong(each.replicas());
     }
-    return new PackedTombstones(Blob.wrap(out.toByteArray()));
+    return new PackedTombstones(
+        Blob.wrap(out.toByteArray()),
+        tombstones.stream().anyMatch(it -> it.entry().mayBeSurplus()));
   }
 
   List<DeletedKey> unpack() {

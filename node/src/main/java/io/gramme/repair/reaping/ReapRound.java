@@ -287,8 +287,7 @@ public sealed interface ReapRound {
     public Step<ReapRound, ReapEffect> onDeadline() {
       List<ReapEffect> effects = new ArrayList<>();
       for (NodeId member : plan.participants()) effects.add(new Confirm(member, List.of()));
-      boolean hasSurplus = packed.unpack().stream().anyMatch(it -> it.entry().mayBeSurplus());
-      List<NodeId> counting = hasSurplus ? plan.participants() : List.of();
+      List<NodeId> counting = packed.hasSurplus() ? plan.participants() : List.of();
       for (NodeId member : counting) effects.add(new CountHints(member));
       effects.add(new AwaitAnswers());
       return Step.to(

@@ -7,8 +7,11 @@ import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.causality.VersionVector;
+import io.gramme.core.datatypes.OperationFormat;
+import io.gramme.core.datatypes.Reset;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.DataTypeState;
+import io.gramme.core.model.DataTypeUpdate;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Payload;
@@ -151,8 +154,19 @@ public record HintRules(
       Payload payload,
       ReplicationPolicy policy,
       VersionSource source) {
+    if (lacksReadOf(payload, before)) return new Decision.Refuse(Reason.CONTEXT_OUTDATED);
     var change = records.createVersion(before.record(), seen, payload, policy, source);
     return decision(before, change, source.wallMillis());
+  }
+
+  /**
+   * A hint must not take the versions that a reset has read. Their tombstone may be in a round that
+   * has counted the hints already.
+   */
+  private static boolean lacksReadOf(Payload payload, Hint hint) {
+    if (!(payload instanceof DataTypeUpdate update)) return false;
+    VersionVector read = Reset.of(OperationFormat.decode(update)).read().seen();
+    return !hint.record().siblings().seen().covers(read.withoutRequests());
   }
 
   private static Decision decision(Hint before, RecordRules.Change change, long nowMillis) {

@@ -15,6 +15,7 @@ import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.datatypes.Operation;
 import io.gramme.core.datatypes.OperationFormat;
 import io.gramme.core.datatypes.RegisterTimes;
+import io.gramme.core.datatypes.Reset;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.DataTypeUpdate;
 import io.gramme.core.model.Expiry;
@@ -182,6 +183,14 @@ record VersionRules(
   private Change update(DataTypeUpdate update) {
     if (!accepts(update.type())) return new Change.Refuse(Reason.WRONG_DATA_TYPE);
     Operation operation = OperationFormat.decode(update);
+    Siblings read = Reset.of(operation).read();
+    return read.isEmpty()
+        ? update(update, operation)
+        : new VersionRules(limits, record.merge(read), seen, source, gone)
+            .update(update, operation);
+  }
+
+  private Change update(DataTypeUpdate update, Operation operation) {
     // The new state would supersede the value, which no client has read.
     if (update.type() == DataType.COUNTER && hasCurrentValue())
       return new Change.Refuse(Reason.WRONG_DATA_TYPE);

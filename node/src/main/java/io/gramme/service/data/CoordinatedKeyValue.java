@@ -274,7 +274,7 @@ public final class CoordinatedKeyValue implements KeyValue {
     if (planned instanceof Impossible<MergePlan> impossible)
       return CompletableFuture.completedStage(Optional.of(impossible.why()));
     MergePlan plan = ((Plan<MergePlan>) planned).plan();
-    Duration timeout = Duration.ofMillis(Math.max(1, untilMillis - nowMillis()));
+    Duration timeout = timeLeft(untilMillis);
     return awaited.ask(
         timeout,
         Optional.of(new Refusal.TimedOut()),

@@ -12,6 +12,7 @@ import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -28,6 +29,11 @@ public interface DerivedWrites {
 
   /** The clock for the expiry of values, in milliseconds since 1970. */
   long nowMillis();
+
+  /** The time until a deadline of that clock; at least a millisecond. */
+  default Duration timeLeft(long untilMillis) {
+    return Duration.ofMillis(Math.max(1, untilMillis - nowMillis()));
+  }
 
   /** Reads a key as the replicas store it: an old counter is a state, as other data types are. */
   CompletionStage<ReadOutcome> getState(Key key, ReadOptions options);
@@ -83,7 +89,7 @@ public interface DerivedWrites {
                     options,
                     untilMillis,
                     seen ->
-                        new Resets(this, key, options)
+                        new Resets(this, key, after(found, options, untilMillis))
                             .updateFound(found.siblings(), seen, operation));
               return outcome instanceof ReadOutcome.NotFound
                   ? update(key, Context.NONE, operation, options)
@@ -109,7 +115,9 @@ public interface DerivedWrites {
                     found,
                     options,
                     untilMillis,
-                    seen -> deleteFound(key, found.siblings(), seen, options));
+                    seen ->
+                        deleteFound(
+                            key, found.siblings(), seen, after(found, options, untilMillis)));
               return outcome instanceof ReadOutcome.NotFound
                   ? CompletableFuture.completedStage(new WriteOutcome.NothingToDelete())
                   : refused(((ReadOutcome.Refused) outcome).why());
@@ -171,6 +179,13 @@ public interface DerivedWrites {
    */
   CompletionStage<Optional<Refusal>> confirm(
       Key key, Siblings read, WriteOptions options, long untilMillis);
+
+  /** A reset can carry the state that was read. Reaping waits only for one timeout after a read. */
+  private WriteOptions after(ReadOutcome.Found found, WriteOptions options, long untilMillis) {
+    return found.siblings().dataType().filter(DataType::accumulates).isPresent()
+        ? options.within(timeLeft(untilMillis))
+        : options;
+  }
 
   private static CompletionStage<WriteOutcome> refused(Refusal why) {
     return CompletableFuture.completedStage(new WriteOutcome.Refused(why));

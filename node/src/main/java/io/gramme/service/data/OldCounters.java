@@ -1,5 +1,6 @@
 package io.gramme.service.data;
 
+import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.datatypes.StateAsValue;
 import io.gramme.core.model.Bucket;
@@ -23,15 +24,22 @@ public final class OldCounters {
 
   /** What {@link KeyValue#get} returns for an outcome of {@link KeyValue#getState}. */
   public static ReadOutcome asValue(Key key, ReadOutcome outcome) {
-    return outcome instanceof ReadOutcome.Found found && isOldCounter(key, found.siblings())
-        ? found.showing(StateAsValue.ofCounter(found.siblings()))
-        : outcome;
+    if (!(outcome instanceof ReadOutcome.Found found) || !isOldCounter(key, found.siblings()))
+      return outcome;
+    Context context = isState(found.siblings()) ? found.context().ofOldCounter() : found.context();
+    return new ReadOutcome.Found(
+        StateAsValue.ofCounter(found.siblings()), context, found.holders());
   }
 
   static WriteOutcome asValue(Key key, WriteOutcome outcome) {
     return outcome instanceof WriteOutcome.Written written && isOldCounter(key, written.siblings())
         ? new WriteOutcome.Written(StateAsValue.ofCounter(written.siblings()), written.context())
         : outcome;
+  }
+
+  /** Whether there is a state, and no value beside it. */
+  static boolean isState(Siblings siblings) {
+    return siblings.dataType().isPresent() && !siblings.hasOrdinaryValue();
   }
 
   private static boolean isOldCounter(Key key, Siblings siblings) {

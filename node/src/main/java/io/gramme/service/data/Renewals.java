@@ -16,7 +16,6 @@ import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -80,10 +79,10 @@ public record Renewals(DerivedWrites store, StoredVersions stored, Supplier<Chan
         return node.store
             .confirm(key, read, options, untilMillis)
             .thenApply(why -> why.isPresent() ? new ReadOutcome.Refused(why.get()) : done(found));
-      Duration left = Duration.ofMillis(untilMillis - node.store.nowMillis());
-      if (left.toMillis() < 1) return refused(new Refusal.TimedOut());
+      if (node.store.nowMillis() >= untilMillis) return refused(new Refusal.TimedOut());
+      WriteOptions rest = options.within(node.store.timeLeft(untilMillis));
       return node.store
-          .writeIf(key, ConditionalWrite.renewal(version, renewed), reading, options.within(left))
+          .writeIf(key, ConditionalWrite.renewal(version, renewed), reading, rest)
           .thenCompose(outcome -> onWritten(outcome, number));
     }
 

@@ -30,21 +30,25 @@ public record Resets(DerivedWrites store, Key key, WriteOptions options) {
     // A raised copy only changes the times of texts.
     if (options.identity().isRaised() || !needsRead(seen, operation))
       return store.update(key, seen, operation, options);
-    long untilMillis = store.nowMillis() + options.timeout().toMillis();
-    return read(seen, reading, untilMillis)
-        .thenCompose(read -> until(untilMillis).onRead(read, seen, operation, untilMillis));
+    return afterRead(seen, operation, reading);
   }
 
-  /** Deletes what the client has read. */
+  /** Deletes what the client has read. Among old counters, only the context tells a value apart. */
   public CompletionStage<WriteOutcome> delete(Context seen, ReadOptions reading) {
     Operation delete = new Operation.Delete();
-    if (!needsRead(seen, delete)) return store.delete(key, seen, options);
+    return needsRead(seen, delete) && (seen.isOfOldCounter() || !canBeOldCounter())
+        ? afterRead(seen, delete, reading)
+        : store.delete(key, seen, options);
+  }
+
+  private CompletionStage<WriteOutcome> afterRead(
+      Context seen, Operation operation, ReadOptions reading) {
     long untilMillis = store.nowMillis() + options.timeout().toMillis();
-    // The delete of a value follows a failed read too, and needs time of its own.
-    ReadOptions first =
-        canBeOldCounter() ? reading.within(options.timeout().dividedBy(2)) : reading;
-    return read(seen, first, untilMillis)
-        .thenCompose(read -> until(untilMillis).onRead(read, seen, delete, untilMillis));
+    return read(seen, reading, untilMillis)
+        .thenCompose(
+            read ->
+                new Resets(store, key, options.within(store.timeLeft(untilMillis)))
+                    .onRead(read, seen, operation, untilMillis));
   }
 
   private boolean needsRead(Context seen, Operation operation) {
@@ -59,9 +63,10 @@ public record Resets(DerivedWrites store, Key key, WriteOptions options) {
         .getState(key, reading)
         .thenCompose(
             first -> {
-              if (first instanceof ReadOutcome.Refused || isOrdinary(first) || covers(first, seen))
+              if (first instanceof ReadOutcome.Refused || covers(first, seen))
                 return CompletableFuture.completedStage(first);
-              Duration half = Duration.ofMillis(Math.max(1, (untilMillis - store.nowMillis()) / 2));
+              Duration half =
+                  Duration.ofMillis(Math.max(1, store.timeLeft(untilMillis).toMillis() / 2));
               return store
                   .getState(key, ReadOptions.defaults(half).orQuorum(Quorum.ALL))
                   .thenApply(all -> covers(all, seen) ? all : first);
@@ -70,9 +75,9 @@ public record Resets(DerivedWrites store, Key key, WriteOptions options) {
 
   private CompletionStage<WriteOutcome> onRead(
       ReadOutcome read, Context seen, Operation operation, long untilMillis) {
-    if (isOrdinary(read)) return store.delete(key, seen, options);
     if (read instanceof ReadOutcome.Refused it) return now(new WriteOutcome.Refused(it.why()));
     Siblings siblings = siblingsOf(read);
+    if (canBeOldCounter() && siblings.hasOrdinaryValue()) return store.delete(key, seen, options);
     Optional<Operation> prepared = prepare(siblings, seen, operation);
     if (prepared.isPresent()) return send(seen, prepared.get());
     // An earlier copy has had the effect, and may lack its quorum.
@@ -99,7 +104,7 @@ public record Resets(DerivedWrites store, Key key, WriteOptions options) {
   /** Deletes the key after a read of this node. */
   CompletionStage<WriteOutcome> deleteFound(Siblings read, Context seen) {
     Operation delete = new Operation.Delete();
-    return isState(read) && needsRead(seen, delete)
+    return OldCounters.isState(read) && needsRead(seen, delete)
         ? updateFound(read, seen, delete)
         : store.delete(key, seen, options);
   }
@@ -130,26 +135,12 @@ public record Resets(DerivedWrites store, Key key, WriteOptions options) {
         && store.resettableType(key).equals(Optional.of(DataType.COUNTER));
   }
 
-  /** Most keys among old counters are values, and their deletes must not depend on a read. */
-  private boolean isOrdinary(ReadOutcome read) {
-    return canBeOldCounter() && !isState(siblingsOf(read));
-  }
-
-  private static boolean isState(Siblings read) {
-    return read.dataType().isPresent() && !read.hasOrdinaryValue();
-  }
-
   private static boolean covers(ReadOutcome read, Context seen) {
     return siblingsOf(read).seen().covers(seen.seen().withoutRequests());
   }
 
   private static Siblings siblingsOf(ReadOutcome read) {
     return read instanceof ReadOutcome.Found found ? found.siblings() : Siblings.NONE;
-  }
-
-  private Resets until(long millis) {
-    Duration left = Duration.ofMillis(Math.max(1, millis - store.nowMillis()));
-    return new Resets(store, key, options.within(left));
   }
 
   private static CompletionStage<WriteOutcome> outdated() {

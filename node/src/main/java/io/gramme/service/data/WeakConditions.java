@@ -13,7 +13,6 @@ import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -32,9 +31,8 @@ public record WeakConditions(
 
   private CompletionStage<WriteOutcome> onRead(ReadOutcome state, long untilMillis) {
     if (state instanceof ReadOutcome.Refused it) return refused(it.why());
-    Duration left = Duration.ofMillis(untilMillis - store.nowMillis());
-    if (left.toMillis() < 1) return refused(new Refusal.TimedOut());
-    WriteOptions rest = options.within(left);
+    if (store.nowMillis() >= untilMillis) return refused(new Refusal.TimedOut());
+    WriteOptions rest = options.within(store.timeLeft(untilMillis));
     Optional<Refusal> failure = write.failure(OldCounters.asValue(key, state));
     if (!(state instanceof ReadOutcome.Found found)) {
       if (failure.isPresent()) return refused(failure.get());

@@ -53,7 +53,9 @@ final class DataTypeSimulation {
     /** A reset only removes the totals that its client has read. */
     NO_FLOORS,
     /** A reset runs although its node could not find the totals that the client has read. */
-    OUTDATED_RESET
+    OUTDATED_RESET,
+    /** A replica applies a reset without the versions that its node has read. */
+    RESET_WITHOUT_ITS_READ
   }
 
   private static final int REPLICAS = 4;
@@ -164,6 +166,9 @@ final class DataTypeSimulation {
   private void apply(Replica replica, Request request) {
     RandomUpdate expected = request.expected();
     Knowledge read = request.read();
+    Siblings carried = Reset.of(request.sent()).read();
+    if (!carried.isEmpty() && fault != Fault.RESET_WITHOUT_ITS_READ)
+      receive(replica, new Knowledge(carried, request.readByNode()));
     LocalRecord before = replica.disk.record();
     HybridTime now =
         HybridTime.ofMillis(clock + random.nextInt(10))
@@ -184,7 +189,7 @@ final class DataTypeSimulation {
             random::nextLong);
     Version version = written.version();
     Set<Dot> past = replica.disk.known();
-    truth.add(version, expected, past, read.known(), request.readByNode());
+    truth.add(version, expected, past, read.known(), clock < format6Since);
     assertThat(version.time()).isGreaterThan(truth.latest(past));
     Set<Dot> known = new HashSet<>(past);
     known.add(version.dot());

@@ -55,6 +55,7 @@ class ResetTest {
 
     Replica apply(Operation operation, VersionVector seen) {
       Operation received = OperationFormat.decode(OperationFormat.encode(type, operation));
+      record = record.merge(Reset.of(received).read());
       var update =
           new LocalRecord.Update(
               type,
@@ -177,6 +178,20 @@ class ResetTest {
     assertThat(ann.apply(new Operation.Increment(1)).number()).isEqualTo(1001);
     assertThat(ann.receive(bob).number()).isEqualTo(1);
     assertThat(Reset.needsFormat6(DataType.COUNTER, ann.siblings().state())).isTrue();
+  }
+
+  @Test
+  void resetThatHasMissedOneOfFormat5SubtractsNothingFromTheNextTotal() {
+    Replica ann = new Replica(DataType.COUNTER);
+    ann.writesFormat6 = false;
+    Siblings missed = ann.apply(new Operation.Increment(1000)).siblings();
+    ann.apply(new Operation.Delete(), missed.seen()).apply(new Operation.Increment(5));
+    ann.writesFormat6 = true;
+    ann.apply(new Operation.Increment(1));
+
+    ann.receive(new Replica(DataType.COUNTER).reset(new Operation.Delete(), missed));
+
+    assertThat(ann.number()).isEqualTo(6);
   }
 
   @Test

@@ -8,11 +8,9 @@ import io.gramme.core.causality.StateNode;
 import io.gramme.core.causality.Version;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.DataType;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -34,7 +32,7 @@ public final class TrueUpdates {
    * @param removed for each removed path, the updates that its client had read
    * @param puts texts by path
    * @param amount amount of the increment, or null
-   * @param readByNode updates that the node had read before it sent a reset
+   * @param isOld whether it has the form of version 0.6.0
    */
   record Update(
       Dot dot,
@@ -43,7 +41,7 @@ public final class TrueUpdates {
       Map<List<String>, Set<Dot>> removed,
       Map<List<String>, String> puts,
       Long amount,
-      Set<Dot> readByNode) {}
+      boolean isOld) {}
 
   private static final Comparator<List<String>> BY_PATH =
       (one, other) -> Arrays.compare(one.toArray(String[]::new), other.toArray(String[]::new));
@@ -64,22 +62,16 @@ public final class TrueUpdates {
    * @param version version that it created
    * @param past updates that the replica had seen
    * @param read updates that the client had read
-   * @param readByNode updates that the node had read before it sent a reset
+   * @param isOld whether it has the form of version 0.6.0
    */
   public void add(
-      Version version, RandomUpdate update, Set<Dot> past, Set<Dot> read, Set<Dot> readByNode) {
+      Version version, RandomUpdate update, Set<Dot> past, Set<Dot> read, boolean isOld) {
     Map<List<String>, Set<Dot>> removed = new TreeMap<>(BY_PATH);
     for (List<String> path : update.removed) removed.put(path, read);
-    if (removed.containsKey(COUNTER_FIELD) && !readByNode.isEmpty()) {
-      Set<Dot> both = new HashSet<>(read);
-      both.addAll(readByNode);
-      removed.put(COUNTER_FIELD, both);
-    }
     // An assignment replaces the texts that its client has read, also if it is removed later.
     if (update.puts.containsKey(REGISTER)) removed.put(REGISTER, read);
     Update added =
-        new Update(
-            version.dot(), past, version.time(), removed, update.puts, update.amount, readByNode);
+        new Update(version.dot(), past, version.time(), removed, update.puts, update.amount, isOld);
     if (updates.put(added.dot(), added) != null)
       throw new AssertionError("the dot " + added.dot() + " names two updates");
   }
@@ -115,58 +107,25 @@ public final class TrueUpdates {
   public Optional<String> wrongCount(String shown, Set<Dot> known) {
     Set<Dot> removed = new HashSet<>();
     known.forEach(dot -> removed.addAll(resetBy(dot)));
-    Set<Dot> announced = announcedBy(known);
-    Map<Long, List<Dot>> byWriter = new HashMap<>();
-    known.stream()
-        .filter(dot -> updates.get(dot).amount() != null)
-        .sorted(Comparator.reverseOrder())
-        .forEach(dot -> byWriter.computeIfAbsent(dot.writerId(), it -> new ArrayList<>()).add(dot));
-    byWriter.values().removeIf(latestFirst -> removed.contains(latestFirst.get(0)));
-    Set<Long> sums = Set.of(0L);
-    for (List<Dot> latestFirst : byWriter.values()) {
-      Set<Long> further = new HashSet<>();
-      for (long share : shares(latestFirst, removed, announced))
-        sums.forEach(sum -> further.add(sum + share));
-      sums = further;
+    Long sum = null;
+    for (Dot dot : known) {
+      Long amount = updates.get(dot).amount();
+      if (amount != null && !removed.contains(countedWith(dot, known)))
+        sum = sum == null ? amount : sum + amount;
     }
-    boolean isRight =
-        byWriter.isEmpty() ? shown == null : shown != null && sums.contains(Long.valueOf(shown));
-    return isRight
+    return String.valueOf(sum).equals(String.valueOf(shown))
         ? Optional.empty()
-        : Optional.of("the count " + shown + ", not " + (byWriter.isEmpty() ? null : sums));
+        : Optional.of("the count " + shown + ", not " + sum);
   }
 
-  /**
-   * The sum of one writer's increments that are not removed. Further sums are right only while the
-   * replica lacks an earlier reset that the node of a known one had read. The later reset may then
-   * have a part of its effect, or rely on it for a run that has ended.
-   */
-  private Set<Long> shares(List<Dot> latestFirst, Set<Dot> removed, Set<Dot> announced) {
-    boolean hasEnded = announced.contains(latestFirst.get(0));
-    Set<Long> shares = new HashSet<>();
-    long sum = 0;
-    for (Dot dot : latestFirst) {
-      if (hasEnded || announced.contains(dot) || removed.contains(dot)) shares.add(sum);
-      if (!hasEnded && removed.contains(dot)) return shares;
-      sum += updates.get(dot).amount();
-    }
-    shares.add(sum);
-    return shares;
-  }
-
-  /** The updates that the resets remove which the nodes of these updates had read. */
-  private Set<Dot> announcedBy(Set<Dot> known) {
-    Set<Dot> announced = new HashSet<>();
-    Set<Dot> visited = new HashSet<>(known);
-    Deque<Dot> open = new ArrayDeque<>(known);
-    while (!open.isEmpty()) {
-      for (Dot dot : updates.get(open.pop()).readByNode()) {
-        if (!visited.add(dot)) continue;
-        announced.addAll(resetBy(dot));
-        open.push(dot);
-      }
-    }
-    return announced;
+  /** Row "an old total": the increments of one writer before format 6 stay or go with the last. */
+  private Dot countedWith(Dot increment, Set<Dot> known) {
+    if (!updates.get(increment).isOld()) return increment;
+    return known.stream()
+        .filter(it -> it.writerId() == increment.writerId())
+        .filter(it -> updates.get(it).isOld() && updates.get(it).amount() != null)
+        .max(Comparator.naturalOrder())
+        .orElseThrow();
   }
 
   private Set<Dot> resetBy(Dot dot) {

@@ -5,22 +5,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.config.NodeSettings.HintSettings;
 import io.gramme.core.causality.Dot;
+import io.gramme.core.causality.Floors;
 import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.Identities;
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.causality.VersionVector;
+import io.gramme.core.datatypes.Operation;
+import io.gramme.core.datatypes.OperationFormat;
+import io.gramme.core.datatypes.Reset;
 import io.gramme.core.model.Blob;
+import io.gramme.core.model.DataType;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
 import io.gramme.replica.hints.HintRules.ClusterView;
 import io.gramme.replica.hints.HintRules.Decision;
 import io.gramme.replica.hints.HintRules.Recipient;
 import io.gramme.replica.hints.RangeRepairPlan.Range;
 import io.gramme.replica.vnode.RecordRules;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import io.gramme.storage.records.DamagedHint;
 import io.gramme.storage.records.HintStore.Hint;
 import java.time.Duration;
@@ -31,6 +39,7 @@ import java.util.Set;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -78,6 +87,24 @@ class HintRulesProperties {
         RULES.mayDeliver(target, 0, new ClusterView(RING.owner(0), RING, reachable), age);
     assertThat(mayDeliver || RING.isMember(target)).isTrue();
     if (isPrimary) assertThat(mayDeliver).isTrue();
+  }
+
+  @Example
+  void takesNoVersionFromTheReadOfAReset() {
+    var policy = new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS);
+    Siblings read =
+        Siblings.of(
+            new Version(
+                new Dot(7, 1), HybridTime.ofMillis(1), VersionVector.EMPTY, new Tombstone()));
+    var reset =
+        OperationFormat.encode(
+            DataType.COUNTER, new Operation.Delete(new Reset(read, Floors.NONE)));
+    var source = new RecordRules.VersionSource(Identities.atMillis(2), 2, 1, () -> 8);
+    assertThat(
+            RULES.createVersion(hint(policy, 0, Siblings.NONE), read.seen(), reset, policy, source))
+        .isEqualTo(new HintRules.Decision.Refuse(Reason.CONTEXT_OUTDATED));
+    assertThat(RULES.createVersion(hint(policy, 0, read), read.seen(), reset, policy, source))
+        .isInstanceOf(HintRules.Decision.Store.class);
   }
 
   @Property

@@ -64,10 +64,7 @@ class OldCounterRulesTest {
   @Test
   void acceptsValueOverTheFloorsOfADeletedCounter() {
     LocalRecord counter = written(NONE, increment(5));
-    Operation reset =
-        Reset.prepare(DataType.COUNTER, new Operation.Delete(), read(counter), counter.siblings())
-            .orElseThrow();
-    Payload delete = OperationFormat.encode(DataType.COUNTER, reset);
+    Payload delete = reset(counter, counter);
     LocalRecord deleted = stored(write(NONE, read(counter), delete));
 
     assertThat(shown(written(merged(counter, deleted), Value.text("apples")).siblings()))
@@ -76,6 +73,17 @@ class OldCounterRulesTest {
         .containsExactly("1");
     assertThat(write(merged(counter, written(NONE, Value.text("pears"))), read(counter), delete))
         .isEqualTo(WRONG_TYPE);
+  }
+
+  @Test
+  void appliesAResetTogetherWithTheEarlierOneThatItsNodeHasRead() {
+    LocalRecord first = written(NONE, increment(5));
+    LocalRecord second = written(first, increment(1));
+    LocalRecord deleted = stored(write(second, read(second), reset(second, second)));
+
+    LocalRecord late = stored(write(second, read(first), reset(first, deleted)));
+
+    assertThat(late.siblings().isDeleted()).isTrue();
   }
 
   @Test
@@ -213,6 +221,13 @@ class OldCounterRulesTest {
 
   private static LocalRecord stored(Change change) {
     return ((Change.Store) change).record();
+  }
+
+  private static Payload reset(LocalRecord byClient, LocalRecord byNode) {
+    return OperationFormat.encode(
+        DataType.COUNTER,
+        Reset.prepare(DataType.COUNTER, new Operation.Delete(), read(byClient), byNode.siblings())
+            .orElseThrow());
   }
 
   private static Payload increment(long amount) {

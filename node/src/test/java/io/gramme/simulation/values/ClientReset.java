@@ -35,7 +35,7 @@ record ClientReset(Cluster cluster, Item item, Content content, NodeProcess proc
         update -> {
           if (direct.isRequired() && cluster.world.now() - beginMillis <= PROMPT_READ_MILLIS)
             promises.add(new WritePromise(cluster, item, process.machine, options.identity()));
-          return recorded(update, attempt);
+          return recorded(update);
         });
     Resets resets = new Resets(attempt, item.key(), options);
     Operation operation = content.update().orElseThrow().operation();
@@ -50,13 +50,12 @@ record ClientReset(Cluster cluster, Item item, Content content, NodeProcess proc
         });
   }
 
-  private DataTypeUpdate recorded(DataTypeUpdate update, Attempt attempt) {
+  private DataTypeUpdate recorded(DataTypeUpdate update) {
     var sent =
         new DataTypeUpdate(
             update.type(), update.operation(), Content.isRepeatable(content.payload()));
-    KeyHistory history = cluster.oracle.of(item);
-    RequestHistory requests = history.requests();
-    requests.prepared(requests.of(content.payload()), sent, history.coveredBy(attempt.read()));
+    RequestHistory requests = cluster.oracle.of(item).requests();
+    requests.prepared(requests.of(content.payload()), sent);
     return sent;
   }
 }

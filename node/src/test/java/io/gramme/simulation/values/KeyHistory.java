@@ -125,7 +125,7 @@ final class KeyHistory {
    * @param before versions that the node stored before
    * @param readByNode versions that the origin had read before it sent a reset
    */
-  void created(ClientRequest request, Version version, Siblings before, Events readByNode) {
+  void created(ClientRequest request, Version version, Siblings before) {
     Events seen =
         request.hasContext() ? request.seenVersions() : seenWithoutContext(before, version);
     Events past = updates.isPresent() ? coveredBy(before) : seen.and(losersOf(before, version));
@@ -137,15 +137,14 @@ final class KeyHistory {
                 version,
                 request,
                 Set.copyOf(dotsOf(past)),
-                Set.copyOf(dotsOf(request.seenVersions())),
-                Set.copyOf(dotsOf(readByNode))));
+                Set.copyOf(dotsOf(request.seenVersions()))));
   }
 
   /** Records the version of a copy whose time an origin has raised. */
   void raised(ClientRequest request, Version version, Siblings before) {
     requests.onRaise(request, version);
     if (updates.isEmpty()) {
-      created(request, version, before, Events.NONE);
+      created(request, version, before);
       return;
     }
     Events past = coveredBy(before);

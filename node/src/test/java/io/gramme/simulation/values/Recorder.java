@@ -7,7 +7,10 @@ import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.causality.VersionVector;
 import io.gramme.core.causality.WriteIdentity;
+import io.gramme.core.datatypes.OperationFormat;
+import io.gramme.core.datatypes.Reset;
 import io.gramme.core.merkle.LeafEntry;
+import io.gramme.core.model.DataTypeUpdate;
 import io.gramme.core.model.Durability;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Payload;
@@ -152,12 +155,15 @@ final class Recorder implements Observer {
     if (item.type().isPresent())
       cluster.count(item, 1, ValueEvent.DATA_TYPE_UPDATES, ValueEvent.UPDATES_DURING_MOVES);
     boolean isDisputed = at.process().orElseThrow().node.clock().time().isDisputed();
-    Siblings held = isDisputed ? before.siblings() : before.siblings().asOf(at.wallMillis());
+    Siblings all = before.siblings();
+    if (creation.payload() instanceof DataTypeUpdate update)
+      all = all.merge(Reset.of(OperationFormat.decode(update)).read());
+    Siblings held = isDisputed ? all : all.asOf(at.wallMillis());
     if (creation.identity().isRaised()) {
       world.count(ValueEvent.RAISED_WRITES, 1);
       history.raised(request, version, held);
     } else {
-      history.created(request, version, held, history.requests().readBefore(creation.payload()));
+      history.created(request, version, held);
     }
   }
 

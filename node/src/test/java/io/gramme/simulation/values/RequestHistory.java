@@ -39,7 +39,6 @@ final class RequestHistory {
   private final Item item;
 
   private final Map<Object, ClientRequest> requests = new IdentityHashMap<>();
-  private final Map<Payload, Events> readBeforeResets = new IdentityHashMap<>();
   private final List<End> ends = new ArrayList<>();
 
   /** The copies by the numbers of their versions. */
@@ -88,14 +87,9 @@ final class RequestHistory {
     ends.add(new End(request.number(), origin, latestClockMillis));
   }
 
-  /** Records the payload that a node sends for a reset, after it has read some versions. */
-  void prepared(ClientRequest request, Payload payload, Events read) {
+  /** Records the payload that a node sends for a reset. */
+  void prepared(ClientRequest request, Payload payload) {
     requests.put(payload, request);
-    readBeforeResets.put(payload, read);
-  }
-
-  Events readBefore(Payload payload) {
-    return readBeforeResets.getOrDefault(payload, Events.NONE);
   }
 
   ClientRequest of(Payload payload) {

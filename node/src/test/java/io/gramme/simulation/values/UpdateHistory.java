@@ -42,18 +42,16 @@ final class UpdateHistory {
    *
    * @param past updates that the replica had seen
    * @param read updates that the client had read
-   * @param readByNode updates that the node had read before it sent a reset
    */
-  void add(
-      Version version, ClientRequest request, Set<Dot> past, Set<Dot> read, Set<Dot> readByNode) {
-    increments.add(version, updateOf(request), past, read, readByNode);
+  void add(Version version, ClientRequest request, Set<Dot> past, Set<Dot> read) {
+    increments.add(version, updateOf(request), past, read, false);
     requests.put(version.dot(), request);
     pasts.put(version.dot(), past);
   }
 
   /** Records a version that only raises the times of the texts of a request. */
   void addRaise(Version version, ClientRequest request, Set<Dot> past) {
-    increments.add(version, RandomUpdate.none(), past, Set.of(), Set.of());
+    increments.add(version, RandomUpdate.none(), past, Set.of(), false);
     raises.put(version.dot(), request);
   }
 

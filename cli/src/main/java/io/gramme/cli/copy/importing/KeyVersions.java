@@ -64,7 +64,11 @@ record KeyVersions(ImportWriter writer, long nowMillis) {
   Siblings tombstone(Siblings replaced) {
     VersionVector past = writer.past(replaced);
     HybridTime time = now().atLeastAfter(past.latestTime());
-    return Siblings.of(writer.version(0, time, past, new Tombstone()));
+    Floors floors = floorsOf(replaced);
+    if (floors.isEmpty()) return Siblings.of(writer.version(0, time, past, new Tombstone()));
+    StateEdit edit = StateEdit.NONE.carrying(floors);
+    return Siblings.of(
+        writer.state(0, time, past, replaced.dataType().orElseThrow(), edit, Expiry.NEVER));
   }
 
   /**

@@ -18,6 +18,7 @@ import io.gramme.core.datatypes.DataValue;
 import io.gramme.core.datatypes.Field;
 import io.gramme.core.datatypes.HyperLogLog;
 import io.gramme.core.datatypes.Operation;
+import io.gramme.core.datatypes.Reset;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.Expiry;
@@ -272,6 +273,25 @@ class KeyChangeTest {
     record = new LocalRecord(apart.siblings(), DotSequence.NONE, apart.policy());
     update(DataType.SET, new Operation.UpdateSet(blobs("pen"), blobs()));
     assertThat(Content.of(record.siblings().merge(expired))).isEqualTo(set("pen"));
+  }
+
+  @Test
+  void deleteKeepsTheFloorsOfTheResetThatItReplaces() {
+    existing = ExistingKeys.REWRITE;
+    update(DataType.COUNTER, new Operation.Increment(1000));
+    Siblings read = record.siblings();
+    update(DataType.COUNTER, new Operation.Increment(1));
+    Siblings apart = record.siblings();
+    record = LocalRecord.NONE.merge(read);
+    update(
+        DataType.COUNTER,
+        Reset.prepare(DataType.COUNTER, new Operation.Delete(), read.seen(), read).orElseThrow());
+
+    copy(Content.ABSENT);
+
+    assertThat(record.siblings().isDeleted()).isTrue();
+    assertThat(DataValue.of(DataType.COUNTER, record.siblings().merge(apart).state()))
+        .isEqualTo(new DataValue.Number(BigInteger.ONE));
   }
 
   private void renew(long lifetimeMillis) {
