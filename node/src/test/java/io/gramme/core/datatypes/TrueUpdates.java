@@ -118,7 +118,7 @@ public final class TrueUpdates {
         : Optional.of("the count " + shown + ", not " + sum);
   }
 
-  /** Row "an old total": the increments of one writer before format 6 stay or go with the last. */
+  /** Row "the reset of a counter": one writer's increments before format 6 go with the last. */
   private Dot countedWith(Dot increment, Set<Dot> known) {
     if (!updates.get(increment).isOld()) return increment;
     return known.stream()

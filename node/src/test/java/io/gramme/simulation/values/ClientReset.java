@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /** One attempt of a write that removes a counter or a map. Its node reads first. */
 record ClientReset(Cluster cluster, Item item, Content content, NodeProcess process) {
 
-  /** After a longer read, the write may lack the time to find a fallback. */
+  /** Limit "Slow resets". */
   private static final long PROMPT_READ_MILLIS = 50;
 
   void send(
