@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The pages "Install" and "Upgrade", and the sample for three hosts. */
+/** The pages "Install" and "Upgrade". {@link SecureStartTest} runs the sample for three hosts. */
 @ExtendWith(Manual.class)
 @TestMethodOrder(OrderAnnotation.class)
 @Tag("tools")
@@ -22,8 +22,6 @@ record ManualInstallTest(DocumentationRun run) {
 
   private static final Document RING_CHANGES = Document.read(ROOT, "docs/operate/ring.md");
   private static final Document INSTALL = Document.read(ROOT, "docs/operate/install.md");
-  private static final Document THREE_HOSTS =
-      Document.read(ROOT, "conf/sample-three-hosts/README.md");
 
   @BeforeAll
   static void freePortsOfCluster(DocumentationRun run) {
@@ -33,22 +31,19 @@ record ManualInstallTest(DocumentationRun run) {
   @Test
   @Order(1)
   void threeHostsCreateRing() {
-    String start = THREE_HOSTS.command("scripts/gramme start");
-    for (int i = 0; i < 3; i++)
-      run.typed(
-          start.replace("node1", "node" + (i + 1)) + host(i) + " -Dgramme.ring.partitions=64");
+    for (int i = 0; i < 3; i++) run.typed("scripts/gramme start --no-wait" + host(i));
     List<String> found = run.markAsTyped(RING_CHANGES.block("scripts/gramme create"));
     // The ring can exist although the response came too late.
     String already = "is in a ring already";
     Waiting.that("all nodes respond and form one ring")
         .until(() -> run.type(found.get(0)).isDoneOrSays(already));
-    assertThat(run.type(THREE_HOSTS.command("scripts/gramme create")).text()).contains(already);
-    assertThat(run.typed(THREE_HOSTS.command("scripts/gramme members")).text())
-        .contains("n1", "n2", "n3", "rack-a");
+    assertThat(run.type(found.get(0)).text()).contains(already);
+    assertThat(run.typed("scripts/gramme members" + runOption(0)).text())
+        .contains(run.shell().http(0), run.shell().http(1), run.shell().http(2));
     Waiting.that("all nodes are ready")
         .untilAsserted(
             () ->
-                assertThat(run.type(THREE_HOSTS.command("scripts/gramme status") + runOption(0)))
+                assertThat(run.type("scripts/gramme status" + runOption(0)))
                     .matches(Outcome::isDone));
     run.shell().endAll();
   }
