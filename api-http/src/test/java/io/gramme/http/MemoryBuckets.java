@@ -3,6 +3,7 @@ package io.gramme.http;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.RequestFailure;
+import io.gramme.documents.RestoreMark;
 import io.gramme.service.data.Buckets;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ public final class MemoryBuckets implements Buckets {
 
   volatile boolean hasMovingPartitions;
   volatile int members = 3;
+  private volatile RestoreMark restoreMark = RestoreMark.NONE;
 
   @Override
   public Optional<BucketProperties> of(Bucket bucket) {
@@ -76,6 +78,17 @@ public final class MemoryBuckets implements Buckets {
   @Override
   public Map<Bucket, Map<String, Object>> ownProperties() {
     return Map.copyOf(changes);
+  }
+
+  @Override
+  public RestoreMark restoreMark() {
+    return restoreMark;
+  }
+
+  @Override
+  public CompletionStage<Marked> mark(RestoreMark from, RestoreMark to) {
+    restoreMark = to;
+    return CompletableFuture.completedFuture(Marked.DONE);
   }
 
   @Override

@@ -76,6 +76,7 @@ class PermissionsOfRoutesTest {
           Map.entry("/admin/backups/prune", "observe operate"),
           Map.entry("/admin/restore/properties", "operate"),
           Map.entry("/admin/restore/keys", "operate"),
+          Map.entry("/admin/restore/mark", "operate"),
           Map.entry("/admin/plan", "observe operate"),
           Map.entry("/admin/ring", "user operate"),
           Map.entry("/admin/ring/create", "observe operate"),

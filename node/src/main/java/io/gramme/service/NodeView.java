@@ -18,6 +18,7 @@ import io.gramme.core.causality.SteadyClock;
 import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
+import io.gramme.documents.RestoreMark;
 import io.gramme.repair.antientropy.AntiEntropyView;
 import io.gramme.replica.hints.HintsView;
 import java.util.Collections;
@@ -346,6 +347,12 @@ public final class NodeView {
    */
   public Optional<BucketCatalog> catalog() {
     return isAccessKnown ? Optional.ofNullable(catalog) : Optional.empty();
+  }
+
+  /** How far a restore into the ring is; none until the {@link #catalog} is known. */
+  public RestoreMark restoreMark() {
+    BucketCatalog known = catalog;
+    return known == null ? RestoreMark.NONE : known.restoreMark();
   }
 
   /** The highest {@code n_val} of any bucket; 1 until the {@link #catalog} is known. */

@@ -62,7 +62,7 @@ class RestoreIntoProperties {
       assertThat(run.exit()).as("%s", run).isZero();
       assertSame(expected, contents.read(target));
       assertThat(run.out())
-          .containsPattern("Keys sent: " + RandomContents.keysIn(expected) + "\\b");
+          .containsPattern("Keys in the backups: " + RandomContents.keysIn(expected) + "\\b");
     } finally {
       target.stop();
     }

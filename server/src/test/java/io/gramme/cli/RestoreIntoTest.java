@@ -89,14 +89,18 @@ class RestoreIntoTest {
 
     JsonNode again = new ObjectMapper().readTree(restore("--json").out());
     assertThat(again.path("complete").asBoolean()).isTrue();
-    assertThat(again.path("changed_properties").asInt(-1)).isZero();
+    assertThat(again.path("keys_sent").asInt(-1)).isZero();
+    assertThat(ring.get("/types/default/props").text()).doesNotContain("gramme_restore");
+    assertThat(ring.get("/admin/overview").text()).doesNotContain("gramme_restore");
     assertThat(again.at("/backups/1/records").asInt()).isEqualTo(3);
   }
 
   @Test
-  void restoresWithOperateAloneAndWarnsThatItCannotCheck() throws Exception {
+  void needsForceWithOperateAloneBecauseItCannotCheck() throws Exception {
     ring = LocalRing.create(target, 1, 8);
-    RestoreRun run = RestoreRun.of(new OnlyOperate(), backups, ring.address());
+    assertRefused(RestoreRun.of(new OnlyOperate(), backups, ring.address()), "the permission get");
+    assertThat(ring.get(CART).status()).isEqualTo(404);
+    RestoreRun run = RestoreRun.of(new OnlyOperate(), backups, ring.address(), "--force");
     assertThat(run.exit()).as("%s", run).isZero();
     assertThat(run.err()).containsOnlyOnce("cannot check").contains("the permission get");
     assertEverythingIsRestored();
@@ -152,24 +156,64 @@ class RestoreIntoTest {
   }
 
   @Test
-  void continuesAnInterruptedRestoreUntilAClientChangesTheRing() throws Exception {
+  void allMembersRejectClientsUntilAnInterruptedRestoreIsRepeated() throws Exception {
+    ring = LocalRing.create(target, 2, 8);
+    killAt("done=4");
+
+    ObjectRequest create = LocalRing.put(PHOTO, "mine").with("If-None-Match", "*");
+    for (int member = 0; member < 2; member++)
+      for (ObjectRequest request :
+          List.of(
+              create,
+              ObjectRequest.of("GET", "/buckets/orders/keys?keys=true"),
+              ObjectRequest.of("POST", "/internal/records"))) {
+        ObjectResponse response = LocalRing.CLIENT.exchange(ring.address(member), request);
+        assertThat(response.status()).isEqualTo(503);
+        assertThat(response.text()).contains("repeat restore --into");
+      }
+    assertRefused(RestoreRun.of(backups.resolve("ann"), ring.address()), "of other backups");
+    assertThat(ring.get(CART).status()).isEqualTo(503);
+
+    assertThat(restore().exit()).isZero();
+    assertEverythingIsRestored();
+    assertThat(ring.send(create).status()).isEqualTo(412);
+  }
+
+  @Test
+  void refusesAndOpensRingThatAClientHasUsedJustBeforeItWasClosed() throws Exception {
     ring = LocalRing.create(target, 1, 8);
+    RestoreRun run =
+        RestoreRun.with(
+            (moment, path) -> path.contains("to=checking"),
+            () -> ring.change(LocalRing.put(PHOTO, "mine").with("If-None-Match", "*")),
+            backups,
+            ring.address());
+    assertRefused(run, "the ring has keys");
+    assertThat(ring.get(PHOTO).text()).isEqualTo("mine");
+  }
+
+  @Test
+  void runSendsNothingAfterAnotherHasOpenedTheRing() throws Exception {
+    ring = LocalRing.create(target, 1, 8);
+    RestoreRun slow =
+        RestoreRun.with(
+            (moment, path) -> path.contains("done=4"),
+            () -> assertThat(restore("--force").exit()).isZero(),
+            backups,
+            ring.address());
+    assertThat(slow.exit()).as("%s", slow).isOne();
+    assertThat(slow.err()).contains("no longer waits for this run");
+    assertEverythingIsRestored();
+  }
+
+  private void killAt(String part) {
     RestoreRun.with(
-        (moment, path) -> path.contains("done=4"),
+        (moment, path) -> path.contains(part),
         () -> {
           throw new RestoreRun.Killed();
         },
         backups,
         ring.address());
-    assertThat(restore().exit()).isZero();
-    assertEverythingIsRestored();
-    assertRefused(RestoreRun.of(new OnlyOperate(), backups, ring.address()), "the ring has keys");
-
-    ring.change(LocalRing.put("/buckets/notes/keys/monday", "new"));
-    assertRefused(restore(), "other keys");
-    ring.change(ObjectRequest.of("DELETE", CART));
-    ring.change(LocalRing.put(CART, "salt"));
-    assertRefused(restore(), "carts/ann");
   }
 
   @Test
@@ -191,10 +235,10 @@ class RestoreIntoTest {
         LocalRing.create(
             target, 1, 8, 1, "gramme.tombstones { grace = 1s, reap-delay = 1s, scan-every = 1s }");
     assertThat(restore().exit()).isZero();
-    for (int i = 0; i < 3; i++) ring.change(ObjectRequest.of("DELETE", order(i)));
+    ring.change(ObjectRequest.of("DELETE", order(0)));
 
-    LocalRing.until(() -> !restore().err().contains("tombstones of the ring hide"));
-    assertRefused(restore(), "may have deleted orders/");
+    LocalRing.until(() -> ring.get(order(0)).header("X-Riak-Vclock").isEmpty());
+    assertRefused(restore(), "orders/0");
   }
 
   private static void assertRefused(RestoreRun run, String reason) {
@@ -286,7 +330,7 @@ class RestoreIntoTest {
             backups,
             ring.address());
     assertThat(run.exit()).as("%s", run).isEqualTo(1);
-    assertThat(run.err()).contains("has started again", "Repeat the command");
+    assertThat(run.err()).contains("no longer waits for this run", "Repeat the command");
     assertThat(restore().exit()).isZero();
     assertEverythingIsRestored();
   }
@@ -318,10 +362,11 @@ class RestoreIntoTest {
   @Tag("long")
   void namesMemberAndBucketWhenOnlyReplicaIsDown() throws Exception {
     ring = LocalRing.create(target, 3, 8);
+    killAt("done=0");
     ring.stop(2);
     RestoreRun run = restore();
     assertThat(run.exit()).as("%s", run).isEqualTo(3);
-    assertThat(run.err()).contains("cat", "default/orders", "are not sent");
+    assertThat(run.err()).contains("cat", "default/orders", "are not sent", "rejects clients");
     assertThat(run.out()).doesNotContain("Missing partitions: 0");
 
     ring.start(2);

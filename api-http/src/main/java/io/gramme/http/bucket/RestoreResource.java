@@ -3,7 +3,9 @@ package io.gramme.http.bucket;
 import io.gramme.api.buckets.KeySearch;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.model.Bucket;
+import io.gramme.documents.ErrorReason;
 import io.gramme.documents.KeyPresence;
+import io.gramme.documents.RestoreMark;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
@@ -94,6 +96,31 @@ public final class RestoreResource {
     return subject.bucket().isPresent()
         ? properties.restore(request, subject.bucket().get(), subject.properties())
         : properties.restore(request, subject.type(), subject.properties());
+  }
+
+  /** {@code GET /admin/restore/mark}: how far a restore is. */
+  public DeferredResponse mark(Request request) {
+    return DeferredResponse.now(Response.document(buckets.restoreMark()));
+  }
+
+  /** {@code PUT /admin/restore/mark?from=MARK&to=MARK}: closes or opens the ring. */
+  public DeferredResponse changeMark(Request request) {
+    Optional<RestoreMark> from = request.query().first("from").flatMap(RestoreMark::parse);
+    Optional<RestoreMark> to = request.query().first("to").flatMap(RestoreMark::parse);
+    if (from.isEmpty() || to.isEmpty())
+      return DeferredResponse.now(Response.text(400, "the query needs from=MARK and to=MARK\n"));
+    return DeferredResponse.later(
+        buckets.mark(from.get(), to.get()),
+        marked ->
+            switch (marked) {
+              case DONE -> Response.document(to.get());
+              case OTHER_MARK ->
+                  Response.text(409, "another restore has begun or ended meanwhile\n");
+              case UNCONFIRMED ->
+                  Response.unavailable(
+                      ErrorReason.NOT_READY,
+                      "all members must run this version, respond, and have free disk space");
+            });
   }
 
   /** {@code GET /admin/restore/keys}: whether the ring stores any. */

@@ -103,6 +103,10 @@ public record Resources(
     return services.admin().isComplete() ? Optional.empty() : Optional.of(system.notReady());
   }
 
+  RestoreFence fence() {
+    return new RestoreFence(services.buckets().restoreMark());
+  }
+
   /** 503 until the node has a ring. */
   Optional<Response> withoutRing() {
     return services.admin().ringEpoch() == 0 ? Optional.of(system.notReady()) : Optional.empty();

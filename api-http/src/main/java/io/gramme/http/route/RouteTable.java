@@ -95,6 +95,11 @@ public final class RouteTable {
             .put(OPERATE, to -> to.restore()::change)
             .taking("type bucket")
             .unless(Resources::incomplete),
+        forOperators("/admin/restore/mark")
+            .get(OPERATE, to -> to.restore()::mark)
+            .put(OPERATE, to -> to.restore()::changeMark)
+            .taking("from to")
+            .unless(Resources::incomplete),
         forOperators("/admin/restore/keys")
             .get(OPERATE, to -> to.restore()::keys)
             .taking("type bucket")

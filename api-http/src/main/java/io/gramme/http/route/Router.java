@@ -61,6 +61,7 @@ public final class Router {
     Optional<Response> obstacle =
         bodyProblem(request)
             .or(() -> route.isData() ? resources.incomplete() : Optional.empty())
+            .or(() -> resources.fence().refusal(request))
             .or(() -> row.flatMap(it -> it.obstacle().apply(resources)))
             .or(() -> partWithoutEffect(request, row).map(it -> Response.text(400, it + "\n")));
     if (obstacle.isPresent()) return DeferredResponse.now(obstacle.get());

@@ -150,9 +150,13 @@ public final class Exchange {
         .thenCompose(
             decision -> {
               if (decision instanceof Decision.Refused refused) return Sender.reply(refused).now();
-              if (!isReady) return Reply.OVERLOAD.now();
+              if (!isReady || isClosedByRestore(of)) return Reply.OVERLOAD.now();
               return counted(of, message, needs, ((Decision.Allowed) decision).caller());
             });
+  }
+
+  private boolean isClosedByRestore(Row<?> of) {
+    return of.subject() == Row.Subject.DATA && call.services().buckets().restoreMark().closesRing();
   }
 
   /** A field of two bytes becomes objects, so the length alone does not bound a message. */

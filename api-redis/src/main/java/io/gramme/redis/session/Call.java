@@ -13,6 +13,7 @@ import io.gramme.api.metrics.RequestOutcome;
 import io.gramme.cluster.access.GrantScope;
 import io.gramme.cluster.access.Permission;
 import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.documents.RestoreMark;
 import io.gramme.documents.overview.Installation;
 import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.command.CommandException;
@@ -50,12 +51,17 @@ public record Call(
     boolean isReady = request.needs().isEmpty() || services.admin().isComplete();
     return check(request.name(), session.credentials, request.needs())
         .thenApply(
-            decision ->
-                isReady || decision instanceof Decision.Refused
-                    ? decision
-                    : new Decision.Refused(
-                        Decision.Reason.CLOSED,
-                        "not ready: this node is not a member of a ring yet"));
+            decision -> {
+              if (decision instanceof Decision.Refused) return decision;
+              if (!isReady) return notReady("this node is not a member of a ring yet");
+              return !request.needs().isEmpty() && services.buckets().restoreMark().closesRing()
+                  ? notReady(RestoreMark.CLOSED)
+                  : decision;
+            });
+  }
+
+  private static Decision notReady(String reason) {
+    return new Decision.Refused(Decision.Reason.CLOSED, "not ready: " + reason);
   }
 
   /** No command changes the ring, so for a closed node all are reads. */

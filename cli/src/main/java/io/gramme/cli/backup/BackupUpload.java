@@ -7,6 +7,7 @@ import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
+import io.gramme.documents.RestoreMark;
 import io.gramme.service.backup.RecordBatch;
 import io.gramme.service.backup.files.BackupSet;
 import io.gramme.service.backup.files.KeyCounts;
@@ -38,6 +39,7 @@ final class BackupUpload {
   private final BackupSet backups;
   private final PropertyRestore properties;
   private final DeleteChecks deletes;
+  private final ClosedRing closed;
   private final RecordSender sender;
   private final ProgressMeter meter;
   private final long nowMillis = System.currentTimeMillis();
@@ -53,11 +55,13 @@ final class BackupUpload {
       BackupSet backups,
       PropertyRestore properties,
       DeleteChecks deletes,
+      ClosedRing closed,
       RecordSender sender,
       ProgressMeter meter) {
     this.backups = backups;
     this.properties = properties;
     this.deletes = deletes;
+    this.closed = closed;
     this.sender = sender;
     this.meter = meter;
   }
@@ -69,8 +73,40 @@ final class BackupUpload {
    *     sent then
    */
   UploadReport run() {
-    PropertyRestore.Result changes = properties.run(this::scan);
-    Optional<StoppedException> stop = sendAll().or(this::findHiddenAgain);
+    if (!deletes.isForced() && closed.isIn(RestoreMark.Stage.ENDED)) return confirm();
+    PropertyRestore.Result changes = prepare();
+    return report(changes, sendAll().or(this::findHiddenAgain).or(this::open), false);
+  }
+
+  /** Clients may have changed the ring, so it receives nothing. */
+  private UploadReport confirm() {
+    hidden = Optional.of(deletes.requireAllKeys(backups.catalog(), keys -> scan(any -> {}, keys)));
+    return report(new PropertyRestore.Result(List.of(), 0, List.of()), Optional.empty(), true);
+  }
+
+  private PropertyRestore.Result prepare() {
+    try {
+      PropertyRestore.Result changes = properties.run(this::scan);
+      if (!deletes.isForced()) closed.beginSending();
+      return changes;
+    } catch (RuntimeException e) {
+      closed.giveUp();
+      throw e;
+    }
+  }
+
+  /** The ring stays closed while a repetition can bring further keys. */
+  private Optional<StoppedException> open() {
+    try {
+      if (unsent.isEmpty()) closed.open();
+      return Optional.empty();
+    } catch (StoppedException stop) {
+      return Optional.of(stop);
+    }
+  }
+
+  private UploadReport report(
+      PropertyRestore.Result changes, Optional<StoppedException> stop, boolean hadEnded) {
     meter.end();
     return new UploadReport(
         backups.coverage(),
@@ -79,13 +115,22 @@ final class BackupUpload {
         changes,
         inBackups,
         new UploadReport.Sent(
-            sent, unsent, tooLarge, sender.pendingRepair(), hidden.orElseThrow(), stop));
+            sent,
+            unsent,
+            tooLarge,
+            sender.pendingRepair(),
+            hidden.orElseThrow(),
+            stop,
+            hadEnded,
+            closed.isClosed()));
   }
 
   /** The first scan precedes all changes of properties. */
   private void scan(Consumer<Bucket> action) {
-    if (hidden.isPresent()) scan(action, (partition, key, siblings) -> {});
-    else hidden = Optional.of(deletes.beforeWrites(backups.catalog(), keys -> scan(action, keys)));
+    if (hidden.isPresent()) scan(action, (key, siblings) -> {});
+    else
+      hidden =
+          Optional.of(deletes.beforeWrites(backups.catalog(), keys -> scan(action, keys), closed));
   }
 
   private void scan(Consumer<Bucket> onBucket, DeleteChecks.Visitor onKey) {
@@ -93,21 +138,20 @@ final class BackupUpload {
     Set<Bucket> known = new HashSet<>();
     forEachKey(
         "reading",
-        (partition, key, siblings) -> {
+        (key, siblings) -> {
           inBackups.add(key, siblings);
           if (known.add(key.bucket())) onBucket.accept(key.bucket());
           if (known.size() == MAX_KNOWN_BUCKETS) known.clear();
-          onKey.visit(partition, key, siblings);
+          onKey.visit(key, siblings);
         });
   }
 
   private void forEachKey(String operation, DeleteChecks.Visitor action) {
-    for (int next = 0; next < backups.partitions(); next++) {
-      int partition = next;
+    for (int partition = 0; partition < backups.partitions(); partition++) {
       backups.forEach(
           partition,
           (key, siblings) -> {
-            action.visit(partition, key, siblings);
+            action.visit(key, siblings);
             return true;
           });
       meter.show(operation, partition + 1, backups.partitions(), PARTITIONS);

@@ -1,8 +1,6 @@
 package io.gramme.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gramme.cli.copy.records.Content;
-import io.gramme.cli.copy.records.KeyText;
 import io.gramme.cli.copy.records.RecordSender;
 import io.gramme.cli.copy.records.RingProperties;
 import io.gramme.cli.copy.records.RingRecords;
@@ -17,25 +15,22 @@ import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
-import io.gramme.core.model.PrintableText;
 import io.gramme.core.ring.RingId;
+import io.gramme.documents.RestoreMark;
 import io.gramme.service.backup.files.BackupManifest;
 import io.gramme.service.backup.files.BackupSelection;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
  * Compares a restore with the deletes of the ring that receives it. A restore sends old versions:
  * while the tombstone of a key exists, it hides them, and after its reaping they undo the delete.
- * Nothing shows a reaped delete, so the ring must have nothing but an {@link EarlierRun}. Not
- * thread-safe.
+ * Nothing shows a reaped delete, so the ring must be empty when it is {@linkplain ClosedRing
+ * closed}. Not thread-safe.
  */
 final class DeleteChecks {
 
@@ -56,10 +51,10 @@ final class DeleteChecks {
     void forEach(Visitor action);
   }
 
-  /** Receives the keys of the backups, in the order of their partitions. */
+  /** Receives the keys of the backups. */
   @FunctionalInterface
   interface Visitor {
-    void visit(int partition, Key key, Siblings siblings);
+    void visit(Key key, Siblings siblings);
   }
 
   private final RingProperties ring;
@@ -79,6 +74,10 @@ final class DeleteChecks {
     this.warnings = warnings;
   }
 
+  boolean isForced() {
+    return isForced;
+  }
+
   /**
    * Recognizes the ring of the backups by its id. Backups up to 0.5.0 do not name it, and show only
    * their data directories.
@@ -86,7 +85,6 @@ final class DeleteChecks {
    * @throws StoppedException for that ring, unless the restore is forced
    */
   void requireOtherRing(BackupSelection selection, RecordSender sender) {
-
     for (Path manifest : selection.manifests()) {
       BackupManifest backup = BackupManifest.read(manifest);
       boolean hasDirectory = sender.hasMemberWith(backup.origin().directory());
@@ -115,29 +113,46 @@ final class DeleteChecks {
   }
 
   /**
-   * Finds the values that the ring would hide.
+   * Closes the ring, and finds the values that it would hide. A forced restore leaves it open.
    *
-   * @throws StoppedException if there are any, or if the ring has keys from anything but an earlier
-   *     run, unless the restore is forced; or if a read fails
+   * @throws StoppedException if there are any, or if the ring has keys from anything but an
+   *     interrupted run, unless the restore is forced; or if a request fails
    */
-  HiddenValues beforeWrites(BucketCatalog backup, Keys keys) {
-    if (isForced) warnings.accept("with --force, " + PRICE);
-    EarlierRun earlier = new EarlierRun();
+  HiddenValues beforeWrites(BucketCatalog backup, Keys keys, ClosedRing closed) {
+    if (isForced) {
+      warnings.accept("with --force, " + PRICE);
+      return findHidden(backup, keys);
+    }
+    if (closed.isIn(RestoreMark.Stage.SENDING)) {
+      keys.forEach((key, siblings) -> {});
+      return hidden;
+    }
+    // A ring in use must not close for a mistaken command.
+    requireEmpty(backup, closed);
+    closed.close();
+    hasType.clear();
+    if (findHidden(backup, keys).keys() > 0) refuse(hidden.clause());
+    requireEmpty(backup, closed);
+    return hidden;
+  }
+
+  private HiddenValues findHidden(BucketCatalog backup, Keys keys) {
     compare(
         keys,
         pair -> {
-          Bucket bucket = pair.key().bucket();
           if (isHidden(backup, pair)) hidden = hidden.with(pair.key());
-          earlier.add(pair, ruleOf(backup, bucket), backup.isConsistent(bucket.type()));
         });
-    if (isForced) return hidden;
-    if (hidden.keys() > 0) refuse(hidden.clause());
-    earlier.changed().ifPresent(key -> refuse("the ring has changed or deleted " + nameOf(key)));
-    earlier
-        .missing()
-        .filter(key -> mayHaveReaped())
-        .ifPresent(key -> refuse("the ring has keys, and may have deleted " + nameOf(key)));
-    requireAtMost(earlier.copies(), backup);
+    return hidden;
+  }
+
+  /**
+   * Checks a ring that has received these backups before, and has served clients since.
+   *
+   * @throws StoppedException if it lacks any of their keys
+   */
+  HiddenValues requireAllKeys(BucketCatalog backup, Keys keys) {
+    if (afterWrites(backup, keys).keys() > 0)
+      refuse("the ring has received these backups before, and " + hidden.clause());
     return hidden;
   }
 
@@ -173,18 +188,13 @@ final class DeleteChecks {
   private void compare(Keys keys, Consumer<RecordComparison.Pair> action) {
     try (RecordComparison comparison = new RecordComparison(records, action)) {
       keys.forEach(
-          (partition, key, siblings) -> {
+          (key, siblings) -> {
             if (siblings.isEmpty() || siblings.isDeleted()) return;
             if (hasType(key.bucket().type()) && isReadable(key.bucket()))
-              comparison.add(partition, key, siblings);
+              comparison.add(key, siblings);
           });
       comparison.finish();
     }
-  }
-
-  /** Every member stores a reap mark before the first reaping. */
-  private boolean mayHaveReaped() {
-    return get("/internal/self").path("reap_mark_agreed").asLong(1) > 0;
   }
 
   /** A type that the restore creates has no tombstones. */
@@ -199,42 +209,38 @@ final class DeleteChecks {
 
   private boolean tryToRead(Bucket bucket) {
     if (records.mayRead(bucket)) return true;
-    if (!hasWarnedOfReads)
-      warnings.accept(
-          "the command cannot check whether tombstones of the ring hide values of the %s, and perhaps of others: the user lacks the permission get."
-              .formatted(RingProperties.nameOf(Scope.of(bucket))));
+    String reason =
+        "the command cannot check whether tombstones of the ring hide values of the %s, and perhaps of others: the user lacks the permission get."
+            .formatted(RingProperties.nameOf(Scope.of(bucket)));
+    if (!isForced) throw refusal(reason, "Grant it.");
+    if (!hasWarnedOfReads) warnings.accept(reason);
     hasWarnedOfReads = true;
     return false;
   }
 
-  /** Requires that the ring has no keys beside the copies of an earlier run. */
-  private void requireAtMost(long copies, BucketCatalog backup) {
+  private void requireEmpty(BucketCatalog backup, ClosedRing closed) {
     Set<String> types = new TreeSet<>(backup.types());
     for (JsonNode name : get("/types").path("types")) types.add(name.asText());
-    AtomicLong keys = new AtomicLong();
-    BiConsumer<Key, Content> count =
-        (key, content) -> {
-          if (keys.incrementAndGet() > copies) refuse("the ring has other keys than the backups");
-        };
-    for (String type : types) {
-      if (!hasType(type) || !ring.hasKeys(Scope.ofType(type))) continue;
-      if (copies == 0 || hasWarnedOfReads) refuse("the ring has keys");
-      records.forEachBucket(type, bucket -> records.forEach(bucket, Optional.empty(), count));
-    }
-  }
-
-  private static String nameOf(Key key) {
-    return PrintableText.of(new KeyText(key).arguments());
+    for (String type : types)
+      if (hasType(type) && ring.hasKeys(Scope.ofType(type)))
+        refuse(
+            closed.waitsForOtherBackups()
+                ? "the ring has keys of an interrupted restore of other backups, and stays closed"
+                    + " until you repeat that one"
+                : "the ring has keys");
   }
 
   private void refuse(String reason) {
-    if (isForced) return;
-    throw new StoppedException(
+    if (!isForced) throw refusal(reason + ".", "Restore into a new ring. " + REMEDY);
+  }
+
+  private static StoppedException refusal(String reason, String remedy) {
+    return new StoppedException(
         NodeResponse.Exit.REFUSED,
         String.join(
             System.lineSeparator(),
-            "Nothing was restored: " + reason + ".",
-            "Restore into a new ring. " + REMEDY,
+            "Nothing was restored: " + reason,
+            remedy,
             "--force sends the keys anyway. Then " + PRICE));
   }
 }

@@ -25,10 +25,9 @@ final class RecordComparison implements AutoCloseable {
   /**
    * The versions of one key on both sides.
    *
-   * @param partition that of the key in the backups
    * @param endMillis a time after the read. The copy of an earlier run can have expired until then
    */
-  record Pair(Key key, int partition, Siblings inRing, Siblings inBackups, long endMillis) {
+  record Pair(Key key, Siblings inRing, Siblings inBackups, long endMillis) {
 
     /** The versions of the backups, in which expired values are tombstones. */
     Siblings restored() {
@@ -40,19 +39,15 @@ final class RecordComparison implements AutoCloseable {
   private final List<RecordBatch.Item> batch = new ArrayList<>();
   private final OrderedWork<List<Pair>> work;
   private long batchBytes;
-  private int batchPartition;
 
   RecordComparison(RingRecords records, Consumer<Pair> action) {
     this.records = records;
     this.work = new OrderedWork<>(pairs -> pairs.forEach(action));
   }
 
-  void add(int partition, Key key, Siblings inBackups) {
-    if (!batch.isEmpty()
-        && (partition != batchPartition || !batch.get(0).key().bucket().equals(key.bucket())))
-      flush();
+  void add(Key key, Siblings inBackups) {
+    if (!batch.isEmpty() && !batch.get(0).key().bucket().equals(key.bucket())) flush();
     batch.add(new RecordBatch.Item(key, inBackups));
-    batchPartition = partition;
     batchBytes += inBackups.maxEncodedBytes();
     if (batch.size() == RecordBatch.SLICE_ITEMS || batchBytes > BATCH_BYTES) flush();
   }
@@ -65,13 +60,12 @@ final class RecordComparison implements AutoCloseable {
 
   private void flush() {
     List<RecordBatch.Item> items = List.copyOf(batch);
-    int partition = batchPartition;
     batch.clear();
     batchBytes = 0;
-    work.submit(() -> read(items, partition));
+    work.submit(() -> read(items));
   }
 
-  private List<Pair> read(List<RecordBatch.Item> items, int partition) {
+  private List<Pair> read(List<RecordBatch.Item> items) {
     List<Key> keys = items.stream().map(RecordBatch.Item::key).toList();
     List<Pair> pairs = new ArrayList<>();
     while (pairs.size() < keys.size()) {
@@ -79,7 +73,7 @@ final class RecordComparison implements AutoCloseable {
       long endMillis = page.nowMillis() + READ_MILLIS;
       for (Siblings inRing : page.records()) {
         RecordBatch.Item item = items.get(pairs.size());
-        pairs.add(new Pair(item.key(), partition, inRing, item.siblings(), endMillis));
+        pairs.add(new Pair(item.key(), inRing, item.siblings(), endMillis));
       }
     }
     return pairs;

@@ -19,6 +19,7 @@ import io.gramme.cli.terminal.ProgressBar;
 import io.gramme.cli.terminal.ProgressMeter;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.tls.RingLevelFile;
+import io.gramme.documents.RestoreMark;
 import io.gramme.service.backup.files.BackupAge;
 import io.gramme.service.backup.files.BackupCheck;
 import io.gramme.service.backup.files.BackupManifest;
@@ -80,7 +81,7 @@ public final class RestoreCommand {
   private static final Option FORCE =
       Option.flag(
           "--force",
-          "Use an outdated backup, or a ring that has keys. Deleted keys can return, and conditional and consistent writes can be lost.");
+          "Use an outdated backup, or a ring that has keys or serves clients. Deleted keys can return, and conditional and consistent writes can be lost.");
 
   private static final String WHOLE_CLUSTER_RISK =
       "consistent types lose their guarantee across this restore. Writes since the backup are lost,"
@@ -97,10 +98,9 @@ public final class RestoreCommand {
           + " disks. They lose it if this node is the only replica, or if a second one is restored"
           + " or emptied before this one votes again.";
   private static final String INTO_RISK =
-      "the keys of consistent types (%s) arrive as copies, without conditions. They keep their"
-          + " guarantee only if no client uses these types in this ring before the restore has"
-          + " ended. Revisions that clients received after the backup can repeat until a minute"
-          + " after the last write to the old ring, or if a clock is or was wrong.";
+      "the keys of consistent types (%s) arrive as copies. Revisions that clients received after"
+          + " the backup can repeat until a minute after the last write to the old ring, or if a"
+          + " clock is or was wrong.";
   private static final String FEEDS_OF_CLUSTER =
       "all change logs are lost in this restore. Consumers of change feeds receive 410, and must"
           + " resynchronize.";
@@ -153,9 +153,9 @@ public final class RestoreCommand {
     if (Stream.of(DATA, INTO, CHECK).filter(this::has).count() != 1)
       throw new IllegalArgumentException(
           "restore needs one of --data DIR, --into HOST:PORT and --check");
-    warnWithout(INTO, WORK, KEEP_PROPERTIES);
-    warnWithout(DATA, WHOLE_CLUSTER);
-    if (has(CHECK)) warnWithout(DATA, FORCE);
+    rejectWithout(INTO, WORK, KEEP_PROPERTIES);
+    rejectWithout(DATA, WHOLE_CLUSTER);
+    if (has(CHECK)) rejectWithout(DATA, FORCE);
     return NodeResponse.printed(runMode());
   }
 
@@ -177,11 +177,11 @@ public final class RestoreCommand {
     return parsed.has(option.name());
   }
 
-  private void warnWithout(Option mode, Option... options) {
+  private void rejectWithout(Option mode, Option... options) {
     for (Option option : options)
       if (has(option) && !has(mode))
-        console.errorLine(
-            "Warning: %s has no effect without %s.".formatted(option.name(), mode.name()));
+        throw new IllegalArgumentException(
+            "%s has no effect without %s; leave it out".formatted(option.name(), mode.name()));
   }
 
   private Exit failed(Exit exit, String reason) {
@@ -299,7 +299,7 @@ public final class RestoreCommand {
     Upload upload =
         InterruptNotice.during(
             () -> send(selection),
-            "The restore was interrupted, and the ring can lack keys. Repeat the command: it sends"
+            "The restore was interrupted, so the ring can lack keys and reject clients. Repeat the command: it sends"
                 + " all keys again.",
             console,
             isJson);
@@ -314,6 +314,7 @@ public final class RestoreCommand {
   private Upload send(BackupSelection selection) {
     RingRetries retries = new RingRetries(console);
     RecordSender sender = new RecordSender(session.node(), session.client(), retries);
+    sender.sendFor(RestoreMark.UNMARKED);
     sender.begin();
     RingProperties ring = new RingProperties(session);
     DeleteChecks deletes =
@@ -327,7 +328,9 @@ public final class RestoreCommand {
       if (backups.catalog().hasFeeds()) warn(FEEDS_INTO);
       PropertyRestore properties =
           new PropertyRestore(backups.catalog(), ring, has(KEEP_PROPERTIES));
-      UploadReport report = new BackupUpload(backups, properties, deletes, sender, meter).run();
+      ClosedRing closed = new ClosedRing(session, retries, sender, backups.backups().values());
+      UploadReport report =
+          new BackupUpload(backups, properties, deletes, closed, sender, meter).run();
       return new Upload(report, isJson ? Optional.of(document(report, backups)) : Optional.empty());
     }
   }

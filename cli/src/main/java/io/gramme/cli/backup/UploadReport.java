@@ -43,6 +43,8 @@ record UploadReport(
    * @param pendingRepair the members that lack replicas until a range repair
    * @param hidden the values that tombstones of the ring hide
    * @param stop the failure that ended the restore
+   * @param hadEnded whether an earlier run had ended the restore, so that this one has only read
+   * @param isRingClosed whether the ring still rejects clients
    */
   record Sent(
       KeyCounts keys,
@@ -50,7 +52,9 @@ record UploadReport(
       List<String> tooLarge,
       List<String> pendingRepair,
       HiddenValues hidden,
-      Optional<StoppedException> stop) {}
+      Optional<StoppedException> stop,
+      boolean hadEnded,
+      boolean isRingClosed) {}
 
   NodeResponse.Exit exit() {
     return sent.stop()
@@ -76,7 +80,10 @@ record UploadReport(
     if (!users.isEmpty()) lines.add(usersSentence());
     if (coverage.isComplete()) lines.addAll(coverage.sentences());
     lines.add("Keys in the backups: " + counted(inBackups));
-    lines.add("Keys sent: " + counted(sent.keys()));
+    lines.add(
+        sent.hadEnded()
+            ? "An earlier run has sent all keys, and the ring still has them."
+            : "Keys sent: " + counted(sent.keys()));
     if (inBackups.expired() > 0) lines.add(KeyCounts.sentenceOfExpired(inBackups.expired()));
     lines.add("Missing partitions: " + missingPartitions().size() + " of " + coverage.partitions());
     return lines;
@@ -110,6 +117,8 @@ record UploadReport(
           "The restore is incomplete: " + sent.hidden().clause() + ". " + DeleteChecks.REMEDY);
     sent.stop().ifPresent(stop -> problems.add(stop.getMessage()));
     if (sent.stop().isPresent() && !sent.incomplete().isEmpty()) problems.add(unsent());
+    if (sent.isRingClosed())
+      problems.add("The ring rejects clients until a run of this command has sent all keys.");
     return problems;
   }
 

@@ -169,17 +169,18 @@ class BackupCommandTest {
   }
 
   @Test
-  void warnsOfOptionsWithoutEffect() {
+  void rejectsOptionsWithoutEffect() {
     String folder = backUp(Duration.ZERO, Duration.ofDays(1));
     String data = scratch.resolve("restored").toString();
-    assertThat(run("restore", "--from", folder, "--data", data, "--work", data)).isZero();
-    assertThat(run("restore", "--from", folder, "--check", "--keep-properties", "--force"))
-        .isZero();
-    assertThat(err.toString().lines().filter(line -> line.startsWith("Warning")))
-        .containsExactly(
-            "Warning: --work has no effect without --into.",
-            "Warning: --keep-properties has no effect without --into.",
-            "Warning: --force has no effect without --data.");
+    assertThat(run("restore", "--from", folder, "--data", data, "--work", data)).isEqualTo(2);
+    assertThat(run("restore", "--from", folder, "--check", "--keep-properties")).isEqualTo(2);
+    assertThat(run("restore", "--from", folder, "--check", "--force")).isEqualTo(2);
+    assertThat(err.toString())
+        .contains(
+            "--work has no effect without --into",
+            "--keep-properties has no effect without --into",
+            "--force has no effect without --data");
+    assertThat(Path.of(data)).doesNotExist();
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Excerpt;
+import io.gramme.documents.RestoreMark;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -45,6 +46,11 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
   public static final String SIBLINGS_TYPE = "siblings";
 
   private static final String REPLICAS = "n_val";
+
+  /** The default type stores the {@link RestoreMark}. Clients can neither read nor set it. */
+  static final String RESTORE_MARK = "gramme_restore";
+
+  static final Scope OF_RESTORE_MARK = Scope.ofType(Bucket.DEFAULT_TYPE);
 
   public static final BucketCatalog EMPTY = new BucketCatalog(Map.of());
 
@@ -124,12 +130,22 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
 
   private final boolean hasConsistentTypes;
   private final ChangeFeeds feeds;
+  private final RestoreMark restoreMark;
 
   private BucketCatalog(Map<Scope, Entry> entries) {
     this.entries = Map.copyOf(entries);
     hasConsistentTypes =
         entries.keySet().stream().anyMatch(scope -> scope.isType() && isConsistent(scope.type()));
     feeds = new ChangeFeeds(entries);
+    restoreMark =
+        valuesAt(OF_RESTORE_MARK).get(RESTORE_MARK) instanceof String text
+            ? RestoreMark.parse(text).orElse(RestoreMark.NONE)
+            : RestoreMark.NONE;
+  }
+
+  /** How far a restore into the ring is. It takes constant time. */
+  public RestoreMark restoreMark() {
+    return restoreMark;
   }
 
   /** The entries by the bucket or type that they apply to. */
@@ -158,9 +174,10 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
 
   /** The properties that are set for a type or bucket itself, as clients read them. */
   public Map<String, Object> ownProperties(Scope scope) {
-    return Maps.filterValues(
+    return Maps.filterEntries(
         ChangeFeeds.inEffect(indexesAt(scope).shownAbove(indexesBelow(scope))),
-        value -> !IneffectiveProperty.EMPTY.equals(value));
+        it ->
+            !IneffectiveProperty.EMPTY.equals(it.getValue()) && !it.getKey().equals(RESTORE_MARK));
   }
 
   StoredIndexes indexesAt(Scope scope) {

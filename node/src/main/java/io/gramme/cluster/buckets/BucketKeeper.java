@@ -12,6 +12,7 @@ import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.model.Deadline;
 import io.gramme.core.model.NodeId;
+import io.gramme.documents.RestoreMark;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -45,6 +46,21 @@ public final class BucketKeeper
   /** Removes all properties that were set for a scope. */
   public record Reset(Scope scope, Deadline deadline, ActorRef<Outcome> replyTo)
       implements Command {}
+
+  /** Replaces the mark of a restore, if it still is {@code from}. */
+  public record Mark(RestoreMark from, RestoreMark to, Deadline deadline, ActorRef<Outcome> replyTo)
+      implements Command {
+    @Override
+    public Scope scope() {
+      return BucketCatalog.OF_RESTORE_MARK;
+    }
+  }
+
+  /** Another restore has changed the mark. */
+  public record OtherMark() implements Outcome {}
+
+  /** A member that is unreachable would continue to serve clients during a restore. */
+  public record MemberMissing() implements Outcome {}
 
   public record Compare(
       long digest,
@@ -147,6 +163,14 @@ public final class BucketKeeper
       return catalog.ofType(scope.type()).isPresent()
           ? new Reject<>(new TypeExists())
           : decide(catalog, scope, catalog.changed(scope, create.values(), now, self));
+    if (command instanceof Mark mark) {
+      if (!List.of(mark.from(), mark.to()).contains(catalog.restoreMark()))
+        return new Reject<>(new OtherMark());
+      if (mark.to().stage() == RestoreMark.Stage.CHECKING && !status.reachesAll())
+        return new Reject<>(new MemberMissing());
+      Map<String, Object> value = Map.of(BucketCatalog.RESTORE_MARK, mark.to().text());
+      return new Write<>(PlacedEntry.of(scope, catalog.changed(scope, value, now, self)));
+    }
     if (command instanceof Change change) {
       Entry changed = catalog.changed(scope, change.change(), now, self);
       return !status.reachesAll() && catalog.indexesAt(scope).losesRemovalIn(changed.values())

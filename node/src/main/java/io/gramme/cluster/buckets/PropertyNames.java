@@ -54,6 +54,7 @@ final class PropertyNames {
         || name.equals(BucketProperties.CONSENSUS)
         || name.equals(BucketProperties.PUT_ONCE)
         || name.equals(ChangeFeeds.TAG)
+        || name.equals(BucketCatalog.RESTORE_MARK)
         || StoredIndexes.isSingle(name);
   }
 

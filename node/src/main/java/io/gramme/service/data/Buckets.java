@@ -3,6 +3,7 @@ package io.gramme.service.data;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.RequestFailure;
+import io.gramme.documents.RestoreMark;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +37,21 @@ public interface Buckets {
     /** The disk did not respond in time. The change may still take effect. */
     TIMED_OUT
   }
+
+  /** The result of a change of the {@link RestoreMark}. */
+  enum Marked {
+    DONE,
+    /** The ring has another mark. Nothing was changed. */
+    OTHER_MARK,
+    /** A member may lack the mark, or would ignore it. The change may still take effect. */
+    UNCONFIRMED
+  }
+
+  /** How far a restore into the ring is. */
+  RestoreMark restoreMark();
+
+  /** Replaces that mark. A mark that closes the ring for a check needs all members. Idempotent. */
+  CompletionStage<Marked> mark(RestoreMark from, RestoreMark to);
 
   /** The properties of a bucket; empty if its type does not exist. */
   Optional<BucketProperties> of(Bucket bucket);

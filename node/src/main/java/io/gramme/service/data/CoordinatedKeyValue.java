@@ -227,7 +227,9 @@ public final class CoordinatedKeyValue implements KeyValue {
         .thenApply(
             decision -> {
               figures.writeEnded(key, decision.ofWrite(), startNanos, options.timeout());
-              if (decision instanceof Decision.Changed) view.publishAcknowledgedWrite();
+              if (!(decision instanceof Decision.Changed)) return decision;
+              if (isOvertakenByRestore()) return new Decision.Refused(new Refusal.OutcomeUnknown());
+              view.publishAcknowledgedWrite();
               return decision;
             });
   }
@@ -391,8 +393,15 @@ public final class CoordinatedKeyValue implements KeyValue {
 
   private WriteOutcome ended(Key key, WriteOutcome outcome, long startNanos, WriteOptions options) {
     figures.writeEnded(key, outcome, startNanos, options.timeout());
-    if (outcome instanceof WriteOutcome.Written) view.publishAcknowledgedWrite();
+    if (!(outcome instanceof WriteOutcome.Written)) return outcome;
+    if (isOvertakenByRestore()) return new WriteOutcome.Refused(new Refusal.OutcomeUnknown());
+    view.publishAcknowledgedWrite();
     return outcome;
+  }
+
+  /** The ring was closed while a write ran, so the restore may have found it empty. */
+  private boolean isOvertakenByRestore() {
+    return view.restoreMark().closesRing();
   }
 
   private CompletionStage<ReadOutcome> readRefused(Refusal why) {

@@ -7,17 +7,21 @@ import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.cluster.catalog.CatalogKeeper;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Deadline;
+import io.gramme.core.model.NodeId;
 import io.gramme.core.model.RequestFailure;
+import io.gramme.documents.RestoreMark;
 import io.gramme.request.coordination.forecast.Forecast;
 import io.gramme.request.coordination.forecast.NodeConditions;
 import io.gramme.service.NodeView;
 import io.gramme.service.status.Admin;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -115,6 +119,39 @@ public final class GossipedBuckets implements Buckets {
   @Override
   public CompletionStage<Changed> reset(Bucket bucket) {
     return ask((deadline, replyTo) -> new BucketKeeper.Reset(Scope.of(bucket), deadline, replyTo));
+  }
+
+  @Override
+  public RestoreMark restoreMark() {
+    return view.restoreMark();
+  }
+
+  @Override
+  public CompletionStage<Marked> mark(RestoreMark from, RestoreMark to) {
+    if (!view.writesFormat6()) return CompletableFuture.completedStage(Marked.UNCONFIRMED);
+    Deadline deadline = Deadline.after(TIMEOUT, System::nanoTime);
+    return AskPattern.<BucketKeeper.Command, CatalogKeeper.Outcome>ask(
+            keeper,
+            replyTo -> new BucketKeeper.Mark(from, to, deadline, replyTo),
+            TIMEOUT,
+            scheduler)
+        .handle(
+            (outcome, failure) -> {
+              if (outcome instanceof BucketKeeper.OtherMark) return Marked.OTHER_MARK;
+              boolean isDone = outcome instanceof CatalogKeeper.Done;
+              // The keeper does not wait for a peer that becomes unreachable.
+              boolean suffices =
+                  to.stage() == RestoreMark.Stage.CHECKING
+                      ? isDone && reachesAll()
+                      : isDone || outcome instanceof CatalogKeeper.Unconfirmed;
+              return suffices ? Marked.DONE : Marked.UNCONFIRMED;
+            });
+  }
+
+  private boolean reachesAll() {
+    Set<NodeId> missing = new HashSet<>(view.ring().orElseThrow().participants());
+    view.self().ifPresent(self -> missing.remove(self.id()));
+    return view.peers().reachable().containsAll(missing);
   }
 
   private CompletionStage<Changed> ask(

@@ -18,6 +18,7 @@ import io.gramme.documents.HintStatus;
 import io.gramme.documents.MemberStatus;
 import io.gramme.documents.NodeSelf;
 import io.gramme.documents.Replica;
+import io.gramme.documents.RestoreMark;
 import io.gramme.documents.RingStatus;
 import io.gramme.documents.SlowList;
 import io.gramme.platform.stats.FailedRequests;
@@ -150,6 +151,8 @@ public final class NodeAdmin implements Admin {
   private List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     directory.writes().fault().map(NodeAdmin::warning).ifPresent(warnings::add);
+    if (view.restoreMark().closesRing())
+      warnings.add("This node rejects clients: " + RestoreMark.CLOSED + ".");
     reach().flatMap(reach -> reach.warning(descriptor.http())).ifPresent(warnings::add);
     return warnings;
   }

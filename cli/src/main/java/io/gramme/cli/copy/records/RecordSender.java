@@ -8,6 +8,7 @@ import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.documents.Documents;
 import io.gramme.documents.ImportedRecords;
+import io.gramme.documents.RestoreMark;
 import io.gramme.service.backup.BatchTerms;
 import io.gramme.service.backup.RecordBatch;
 import java.util.ArrayDeque;
@@ -54,6 +55,7 @@ public final class RecordSender {
 
   private volatile List<String> directories = List.of();
   private volatile Optional<Guard> guard = Optional.empty();
+  private volatile Optional<String> restore = Optional.empty();
 
   /**
    * @param node the address of the node, {@code host:port}
@@ -72,6 +74,11 @@ public final class RecordSender {
    */
   public void begin() {
     post(new RecordBatch(List.of()), "");
+  }
+
+  /** Names the restore of all further batches; see {@link RestoreMark#admits}. */
+  public void sendFor(String backups) {
+    restore = Optional.of(backups);
   }
 
   public void guardBy(Guard next) {
@@ -152,8 +159,12 @@ public final class RecordSender {
     return "?done=" + done + "&total=" + total;
   }
 
-  private static ObjectRequest request(RecordBatch batch, String query) {
-    return ObjectRequest.of("POST", "/internal/records" + query)
+  private ObjectRequest request(RecordBatch batch, String query) {
+    String named =
+        restore
+            .map(id -> (query.isEmpty() ? "?" : "&") + RestoreMark.PARAMETER + "=" + id)
+            .orElse("");
+    return ObjectRequest.of("POST", "/internal/records" + query + named)
         .with("Content-Type", "application/octet-stream")
         .with(batch.toBytes());
   }

@@ -8,16 +8,19 @@ import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectPath;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
+import io.gramme.cli.session.Retries;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.cluster.buckets.PropertyComparison;
 import io.gramme.cluster.buckets.PropertyComparison.Side;
+import io.gramme.cluster.catalog.CatalogKeeper;
 import io.gramme.core.codec.PercentCode;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Excerpt;
 import io.gramme.documents.Documents;
 import io.gramme.documents.KeyPresence;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +44,9 @@ public record RingProperties(
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
+  /** A node that has stalled, or has met its peers again, compares within a few seconds. */
+  private static final Retries CATCH_UP = new Retries(10, Duration.ofMillis(100));
+
   /** The document of properties. */
   private record Properties(Map<String, Object> props) {}
 
@@ -61,8 +67,8 @@ public record RingProperties(
   }
 
   /**
-   * Returns the effective properties; empty if the type does not exist. It prints the warning of a
-   * node that may have missed changes.
+   * Returns the effective properties; empty if the type does not exist. It refuses those of a node
+   * that may have missed changes.
    */
   public Optional<BucketProperties> read(Scope scope) {
     NodeResponse response =
@@ -105,10 +111,11 @@ public record RingProperties(
 
   private NodeResponse send(String method, String path, Map<String, Object> values) {
     String body = JSON.valueToTree(new Properties(values)).toString();
-    return send(
-        ObjectRequest.of(method, path)
-            .with("Content-Type", "application/json")
-            .with(Blob.utf8(body).bytes()));
+    return shown(
+        exchange(
+            ObjectRequest.of(method, path)
+                .with("Content-Type", "application/json")
+                .with(Blob.utf8(body).bytes())));
   }
 
   private static String propertiesPath(Scope scope) {
@@ -131,22 +138,41 @@ public record RingProperties(
   }
 
   /** Prints each warning once. */
-  private NodeResponse send(ObjectRequest request) {
+  private NodeResponse shown(ObjectResponse response) {
+    for (String warning : response.warnings())
+      if (shownWarnings.add(warning)) {
+        session.console().endProgress();
+        session.console().errorLine("Warning: " + warning + ".");
+      }
+    return NodeResponse.of(response);
+  }
+
+  private ObjectResponse exchange(ObjectRequest request) {
     try {
-      ObjectResponse response = session.exchange(request);
-      for (String warning : response.warnings())
-        if (shownWarnings.add(warning)) {
-          session.console().endProgress();
-          session.console().errorLine("Warning: " + warning + ".");
-        }
-      return NodeResponse.of(response);
+      return session.exchange(request);
     } catch (NodeUnreachableException e) {
       throw new StoppedException(NodeResponse.Exit.UNREACHABLE, e.getMessage());
     }
   }
 
   private NodeResponse get(String path) {
-    return send(ObjectRequest.of("GET", path));
+    ObjectResponse response =
+        CATCH_UP.of(
+            session.console(),
+            () -> exchange(ObjectRequest.of("GET", path)),
+            RingProperties::isCutOff);
+    if (isCutOff(response))
+      throw new StoppedException(
+          NodeResponse.Exit.UNREACHABLE,
+          cannot(
+              "show the properties of the ring: "
+                  + CatalogKeeper.CUT_OFF
+                  + ". Repeat the command when status --cluster exits with 0."));
+    return shown(response);
+  }
+
+  private static boolean isCutOff(ObjectResponse response) {
+    return response.warnings().contains(CatalogKeeper.CUT_OFF);
   }
 
   private JsonNode done(String what, NodeResponse response) {

@@ -37,7 +37,8 @@ public final class RingRetries {
    *
    * @param response provides the reasons of a temporary result
    */
-  <T> T of(Supplier<T> request, Predicate<T> isTemporary, Function<T, NodeResponse> response) {
+  public <T> T of(
+      Supplier<T> request, Predicate<T> isTemporary, Function<T, NodeResponse> response) {
     return retries.of(
         console,
         request,
