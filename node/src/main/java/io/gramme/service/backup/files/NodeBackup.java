@@ -119,7 +119,7 @@ public record NodeBackup(
    * @param listener receives the progress
    * @param stopped whether to stop
    * @throws DirectoryRefusedException if a backup is impossible now: the node uses the memory
-   *     engine, it has found damage, or another backup is active
+   *     engine, it has found damage, its directory is gone, or another backup is active
    * @throws io.gramme.storage.engine.StoreDamagedException if the copy finds damage
    * @throws StorageFailedException if a disk fails or is full, or the backup was stopped. Earlier
    *     backups are unchanged, and this one has no manifest.
@@ -134,6 +134,12 @@ public record NodeBackup(
       throw new DirectoryRefusedException(
           "the data directory is damaged. Restart the node, which repairs its data, and repeat the"
               + " backup");
+    if (Files.notExists(root.resolve("identity")))
+      throw new DirectoryRefusedException(
+          "the data directory "
+              + root
+              + " was deleted, moved or unmounted while the node runs. Stop the node, and start it"
+              + " with that directory or with an empty one");
     DurableFolder staging = new DurableFolder(root.resolve(STAGING));
     try {
       OwnerOnly.createDirectory(repository.folder());

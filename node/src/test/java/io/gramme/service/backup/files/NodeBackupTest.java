@@ -120,6 +120,16 @@ class NodeBackupTest {
   }
 
   @Test
+  void namesDataDirectoryThatHasVanished() throws IOException {
+    Running node = running("node", EngineChoice.AUTO);
+    Path moved = Files.move(node.root, scratch.at("moved"));
+    assertThatThrownBy(() -> node.backup(ALL))
+        .isInstanceOf(DirectoryRefusedException.class)
+        .hasMessageContaining(node.root + " was deleted, moved or unmounted");
+    Files.move(moved, node.root);
+  }
+
+  @Test
   void restoresFormatWithFirstHorizon() throws IOException {
     Running node = running("node", EngineChoice.AUTO);
     BackupManifest earlier = node.backup(ALL);
