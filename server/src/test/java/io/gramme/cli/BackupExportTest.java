@@ -214,6 +214,33 @@ class BackupExportTest {
     assertFails(2, "--work does not apply", "--work", own);
   }
 
+  @Test
+  void readsNamedBackupWithReapedDeleteOnlyWithForce() throws Exception {
+    String note = "/buckets/notes/keys/gone";
+    LocalRing two =
+        LocalRing.create(
+            own, 2, 8, 1, "gramme.tombstones { grace = 1s, reap-delay = 1s, scan-every = 1s }");
+    Path old;
+    try {
+      two.change(put(note + "?w=2", "old"));
+      two.backUp(Instant.now());
+      old = BackupSelection.of(List.of(two.backups().resolve("bob"))).manifests().get(0);
+      two.change(ObjectRequest.of("DELETE", note));
+      LocalRing.until(() -> two.get(note + "?r=2").header("X-Riak-Vclock").isEmpty());
+      two.backUp(Instant.now());
+    } finally {
+      two.stop();
+    }
+    Path ann = two.backups().resolve("ann");
+    assertFails(1, "add --force", "--from-backup", ann, old);
+
+    Path file = own.resolve("forced.jsonl");
+    CommandRun run = export("--force", "--from-backup", ann, old, "-o", file);
+    assertThat(run.exit()).as("%s", run).isZero();
+    assertThat(run.err()).contains("deleted keys can return");
+    assertThat(file).content().contains("gone");
+  }
+
   private void assertFails(int exit, String reason, Object... words) throws Exception {
     Path output = Files.createDirectories(own.resolve("output"));
     CommandRun run = export(words, "-o", output.resolve("file.jsonl"));

@@ -11,6 +11,7 @@ import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
 import io.gramme.process.WholeNode;
+import io.gramme.redis.RedisConnection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -171,6 +172,9 @@ class RestoreIntoTest {
         assertThat(response.status()).isEqualTo(503);
         assertThat(response.text()).contains("repeat restore --into");
       }
+    try (RedisConnection redis = ring.connectRedis(1)) {
+      assertThat(redis.call("SET lock mine NX")).contains("repeat restore --into");
+    }
     assertRefused(RestoreRun.of(backups.resolve("ann"), ring.address()), "of other backups");
     assertThat(ring.get(CART).status()).isEqualTo(503);
 

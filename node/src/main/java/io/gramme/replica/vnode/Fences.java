@@ -110,7 +110,7 @@ public final class Fences {
   }
 
   /** Whether a fence could end the leave of this node while it has hints. */
-  boolean awaitsHints(NodeId self) {
+  public boolean awaitsHints(NodeId self) {
     return ring.filter(
             it -> it.isLeaving(self) && it.isDeparting(self) && !it.id().equals(withoutHints))
         .isPresent();

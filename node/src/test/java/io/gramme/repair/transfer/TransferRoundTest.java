@@ -6,6 +6,11 @@ import io.gramme.config.NodeSettings.TransferSettings;
 import io.gramme.core.machine.Step;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Member;
+import io.gramme.core.ring.Memberships;
+import io.gramme.core.ring.NewMembership;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingVersion;
 import io.gramme.core.ring.Stage;
 import io.gramme.core.ring.TransferProgress;
 import io.gramme.repair.transfer.TransferEffect.Await;
@@ -26,6 +31,7 @@ import io.gramme.replica.vnode.protocol.VoteProtocol.Floor;
 import io.gramme.replica.vnode.protocol.VoteProtocol.HighestPromise;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -58,6 +64,23 @@ class TransferRoundTest {
 
   private Step<TransferRound, TransferEffect> step =
       TransferRound.begin(PLAN, Checkpoint.START, pending(), BOTH);
+
+  @Test
+  void fencesNodeThatLeavesWithoutPartition() {
+    List<Member> all = Memberships.of("ann", "bob", "cat", "dan");
+    Ring before = Ring.of(RingVersion.first(all, 1, 3));
+    NodeId last = before.preferenceList(0).get(3);
+    List<Member> staying = all.stream().filter(it -> !it.id().equals(last)).toList();
+    Ring ring =
+        Ring.of(
+            before
+                .version()
+                .next(
+                    last, 1, new NewMembership(staying, Set.of(), Map.of()), before.progress(), 3));
+    var settings = new TransferSettings(1, SETTLE, 1, TIMEOUT, BACK_OFF, TIMEOUT);
+
+    assertThat(TransferRound.Plan.of(ring.owner(0), ring, 0, 3, settings).fenced()).contains(last);
+  }
 
   @Test
   void fetchesFromFirstHolderAfterGrant() {

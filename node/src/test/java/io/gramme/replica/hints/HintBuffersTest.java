@@ -22,7 +22,9 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Value;
 import io.gramme.core.ring.NewMembership;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
+import io.gramme.core.ring.TransferProgress;
 import io.gramme.platform.admission.Admission;
 import io.gramme.platform.admission.FreeAdmission;
 import io.gramme.platform.stats.Metric;
@@ -210,6 +212,29 @@ class HintBuffersTest {
     Awaitility.await().atMost(LONG).until(() -> count() == 0);
     Awaitility.await().atMost(LONG).until(() -> view.get().targets().get(BOB).delivered() == 1);
     assertThat(view.get().bytes()).isZero();
+  }
+
+  @Test
+  void releasesFenceOfLeavingNodeOnlyAfterItsLastHint() {
+    start(1 << 20);
+    storeHint(1, "milk");
+    assertThat(reply()).isEqualTo(new Stored(1, ANN));
+    List<Member> staying = RING.version().members().subList(1, 3);
+    Ring pending = Ring.of(RING.version().next(BOB, 1, staying, RING.progress()));
+    RingProgress progress = pending.progress();
+    for (int p = 0; p < pending.partitions(); p++)
+      for (NodeId node : pending.gaining(p))
+        progress = progress.with(p, node, TransferProgress.READY);
+    adopt(pending.with(progress));
+
+    Awaitility.await()
+        .during(HintBuffers.TICK.multipliedBy(2))
+        .atMost(LONG)
+        .until(() -> fences.awaitsHints(ANN));
+    setBobReachable(true);
+    Merge merge = merge();
+    merge.replyTo().tell(new Stored(merge.request(), BOB));
+    Awaitility.await().atMost(LONG).until(() -> !fences.awaitsHints(ANN));
   }
 
   /** A backup of all members compares these numbers directly before and after its work. */
