@@ -20,6 +20,7 @@ import io.gramme.core.model.Endpoint;
 import io.gramme.core.ring.Ring;
 import io.gramme.replica.vnode.Fences;
 import io.gramme.replica.vnode.ThisNode;
+import io.gramme.storage.RingOfData;
 import io.gramme.storage.UnusedFlag;
 import io.gramme.storage.journal.JournalCopy;
 import io.gramme.storage.journal.JournalRoom;
@@ -107,7 +108,8 @@ final class ClusterActors {
             new RingKeeperListener(
                 dependencies.view().reports(),
                 guardian,
-                new UnusedFlag(dependencies.settings().dataDirectory()))));
+                new UnusedFlag(dependencies.settings().dataDirectory()),
+                new RingOfData(dependencies.settings().dataDirectory()))));
   }
 
   Behavior<RingGossip.Command> ringGossip(ActorRef<RingProtocol.Command> ring, ComparedDisk disk) {

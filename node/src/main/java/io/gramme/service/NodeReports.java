@@ -17,6 +17,7 @@ import java.util.function.Supplier;
  */
 public final class NodeReports {
 
+  private volatile Optional<String> foreignData = Optional.empty();
   private volatile List<NodeDescriptor> rejected = List.of();
   private volatile String waitingFor = "";
   private volatile Optional<Set<Integer>> withoutVote = Optional.empty();
@@ -133,5 +134,14 @@ public final class NodeReports {
   /** Empty if the node has no port for Redis clients. */
   public Optional<Integer> redisPort() {
     return redisPort;
+  }
+
+  /** Why this node has refused the last ring that was offered to it while it had none. */
+  public Optional<String> foreignData() {
+    return foreignData;
+  }
+
+  public void publishForeignData(Optional<String> now) {
+    foreignData = now;
   }
 }

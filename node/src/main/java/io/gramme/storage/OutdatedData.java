@@ -40,6 +40,7 @@ record OutdatedData(Path root) {
           "journal-copy",
           "journal-files",
           "journal-partial",
+          RingOfData.FILE,
           "filled-replicas",
           "access");
 

@@ -15,7 +15,9 @@ import io.gramme.cluster.ringstate.RingProtocol.IntroductionReply;
 import io.gramme.cluster.ringstate.RingState;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingIdentity;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /** Listeners that ignore all reports. A test overrides the methods that it observes. */
@@ -41,6 +43,11 @@ public final class SilentListeners {
   }
 
   public static class OfRingKeeper implements RingKeeper.Listener {
+    @Override
+    public Optional<String> objectionTo(RingIdentity first) {
+      return Optional.empty();
+    }
+
     @Override
     public void beforeFirstRing() {}
 

@@ -27,8 +27,10 @@ import io.gramme.cluster.ringstate.RingRules.Refuse;
 import io.gramme.core.model.JournalError;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingIdentity;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -80,6 +82,11 @@ public final class RingKeeper
 
   /** Receives what the actor reports, in its turns. */
   public interface Listener {
+    /**
+     * The reason why the data of a node without a ring must not enter this one; empty if it may.
+     */
+    Optional<String> objectionTo(RingIdentity first);
+
     /**
      * The node is about to store its first ring.
      *
@@ -237,12 +244,29 @@ public final class RingKeeper
   private Effect<EncodedRingDelta, RingState> onCreateRing(RingState state, CreateRing create) {
     Decision decision =
         rules.create(state, create.descriptors(), create.partitions(), create.replicas());
+    // A ring of one that has lost its journal is created again, and has no other data.
+    if (create.descriptors().size() > 1) decision = unlessForeign(state, decision);
     return journal.perform(state, decision, create.replyTo(), RingKeeper::adopted);
   }
 
   private Effect<EncodedRingDelta, RingState> onAdopt(RingState state, Adopt adopt) {
     return journal.perform(
-        state, rules.adopt(state, adopt.snapshot()), adopt.replyTo(), RingKeeper::adopted);
+        state,
+        unlessForeign(state, rules.adopt(state, adopt.snapshot())),
+        adopt.replyTo(),
+        RingKeeper::adopted);
+  }
+
+  private Decision unlessForeign(RingState state, Decision decision) {
+    return decision instanceof RingRules.Accept accept
+        ? objection(state, accept.delta()).<Decision>map(Refuse::because).orElse(decision)
+        : decision;
+  }
+
+  private Optional<String> objection(RingState state, RingDelta delta) {
+    return state.isBlank() && !delta.versions().isEmpty()
+        ? dependencies.listener().objectionTo(delta.identity())
+        : Optional.empty();
   }
 
   private Effect<EncodedRingDelta, RingState> onMeetMember(RingState state, MeetMember meet) {
@@ -340,7 +364,7 @@ public final class RingKeeper
   }
 
   private Effect<EncodedRingDelta, RingState> onMergeDelta(RingState state, MergeDelta delta) {
-    if (rules.mayMerge(state, delta.delta()))
+    if (rules.mayMerge(state, delta.delta()) && objection(state, delta.delta()).isEmpty())
       return journal.merge(state, delta.delta(), delta.whenMerged());
     delta.whenMerged().accept(state);
     return Effect().none();

@@ -103,7 +103,12 @@ public final class NodeAdmin implements Admin {
     List<String> reasons = new ArrayList<>();
     boolean mayServe = view.membershipStatus().mayServe();
     if (view.isRestarting()) reasons.add("the node restarts its actors");
-    if (!mayServe) reasons.add(waiting());
+    if (!mayServe)
+      reasons.add(
+          view.reports()
+              .foreignData()
+              .filter(it -> view.ring().isEmpty())
+              .orElseGet(this::waiting));
     if (mayServe || view.ring().isPresent()) {
       if (view.catalog().isEmpty())
         reasons.add("no other member has confirmed the users and bucket properties of this node");
