@@ -379,6 +379,17 @@ class RestoreIntoTest {
     assertEverythingIsRestored();
   }
 
+  @Test
+  @Tag("long")
+  void refusesPropertiesOfNodeThatIsCutOff() throws Exception {
+    ring = LocalRing.create(target, 3, 8);
+    ring.separate(0, 1, 2);
+    RestoreRun run = restore("--force");
+    assertThat(run.exit()).as("%s", run).isEqualTo(3);
+    assertThat(run.err()).contains("cannot show the properties of the ring", "cut off");
+    assertThat(ring.get("/types/tags").status()).isEqualTo(404);
+  }
+
   private RestoreRun restore(String... options) {
     return RestoreRun.of(backups, ring.address(), options);
   }

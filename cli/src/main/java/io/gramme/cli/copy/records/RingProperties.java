@@ -20,7 +20,6 @@ import io.gramme.core.model.Blob;
 import io.gramme.core.model.Excerpt;
 import io.gramme.documents.Documents;
 import io.gramme.documents.KeyPresence;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
@@ -43,9 +42,6 @@ public record RingProperties(
     NodeSession session, boolean readsAsClient, Set<String> shownWarnings) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
-
-  /** A node that has stalled, or has met its peers again, compares within a few seconds. */
-  private static final Retries CATCH_UP = new Retries(10, Duration.ofMillis(100));
 
   /** The document of properties. */
   private record Properties(Map<String, Object> props) {}
@@ -155,9 +151,10 @@ public record RingProperties(
     }
   }
 
+  /** It waits for a node that has stalled, or whose peers are still starting. */
   private NodeResponse get(String path) {
     ObjectResponse response =
-        CATCH_UP.of(
+        Retries.LONG.of(
             session.console(),
             () -> exchange(ObjectRequest.of("GET", path)),
             RingProperties::isCutOff);
