@@ -223,10 +223,11 @@ class BackupExportTest {
     Path old;
     try {
       two.change(put(note + "?w=2", "old"));
+      two.change(put("/buckets/notes/keys/kept?w=2", "old"));
       two.backUp(Instant.now());
       old = BackupSelection.of(List.of(two.backups().resolve("bob"))).manifests().get(0);
       two.change(ObjectRequest.of("DELETE", note));
-      LocalRing.until(() -> two.get(note + "?r=2").header("X-Riak-Vclock").isEmpty());
+      LocalRing.until(() -> two.read("/internal/self").path("reap_mark_agreed").asLong() > 0);
       two.backUp(Instant.now());
     } finally {
       two.stop();
@@ -237,8 +238,8 @@ class BackupExportTest {
     Path file = own.resolve("forced.jsonl");
     CommandRun run = export("--force", "--from-backup", ann, old, "-o", file);
     assertThat(run.exit()).as("%s", run).isZero();
-    assertThat(run.err()).contains("deleted keys can return");
-    assertThat(file).content().contains("gone");
+    assertThat(run.err()).contains("keys that were deleted since");
+    assertThat(file).content().contains("kept");
   }
 
   private void assertFails(int exit, String reason, Object... words) throws Exception {

@@ -10,6 +10,7 @@ import io.gramme.cli.session.NodeClient;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
+import io.gramme.pb.PbKeys;
 import io.gramme.process.WholeNode;
 import io.gramme.redis.RedisConnection;
 import java.io.IOException;
@@ -172,7 +173,10 @@ class RestoreIntoTest {
         assertThat(response.status()).isEqualTo(503);
         assertThat(response.text()).contains("repeat restore --into");
       }
-    try (RedisConnection redis = ring.connectRedis(1)) {
+    try (RedisConnection redis = ring.connectRedis(1);
+        var pb = ring.connect()) {
+      PbKeys carts = new PbKeys(pb, "default", "carts");
+      assertThat(carts.error(carts.toGet("ann"))).isEqualTo("overload");
       assertThat(redis.call("SET lock mine NX")).contains("repeat restore --into");
     }
     assertRefused(RestoreRun.of(backups.resolve("ann"), ring.address()), "of other backups");
@@ -241,7 +245,7 @@ class RestoreIntoTest {
     assertThat(restore().exit()).isZero();
     ring.change(ObjectRequest.of("DELETE", order(0)));
 
-    LocalRing.until(() -> ring.get(order(0)).header("X-Riak-Vclock").isEmpty());
+    LocalRing.until(() -> ring.get(order(0)).context().isEmpty());
     assertRefused(restore(), "orders/0");
   }
 

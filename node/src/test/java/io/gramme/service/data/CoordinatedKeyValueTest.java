@@ -39,6 +39,7 @@ import io.gramme.service.NodeView;
 import io.gramme.service.TestViews;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -117,6 +118,19 @@ class CoordinatedKeyValueTest {
     answerRead(new Refusal.Unsatisfied(Requirement.R, 1, 2));
     read.join();
     assertThat(tail(stats.reads())).isEqualTo(new Latency.Tail(1, Latency.LONGEST_MICROS));
+  }
+
+  @Test
+  void doesNotAcknowledgeWriteThatARestoreHasOvertaken() {
+    CompletableFuture<WriteOutcome> outcome = write(LONG);
+    Coordinators.Write write = coordinators.expectMessageClass(Coordinators.Write.class);
+    view.publishCatalog(
+        BucketCatalog.EMPTY.with(
+            BucketCatalog.Scope.ofType("default"),
+            new BucketCatalog.Entry(
+                HybridTime.ZERO, "ann", Map.of("gramme_restore", "checking-1"))));
+    write.callback().accept(new WriteOutcome.Written(Siblings.NONE, Context.NONE));
+    assertThat(outcome.join()).isEqualTo(new WriteOutcome.Refused(new Refusal.OutcomeUnknown()));
   }
 
   @Test
