@@ -51,6 +51,38 @@ class OutdatedDiskTest {
     assertThat(third.disk().setAside()).as("all values exist").hasSize(copy.setAside().size() + 1);
   }
 
+  @Test
+  void keepsWritesButNoDeletedKeysWhenAnOldDiskHasServedAlone() throws IOException {
+    List<ObjectPath> paths = fill("alone");
+    DataDirectory copy = copyOf(third);
+    reap(paths);
+    JVMS.all().forEach(NodeProcess::kill);
+    third.disk().copy(copy);
+    List<ObjectPath> written = new ArrayList<>();
+    for (String start : List.of("first", "second")) {
+      third.start();
+      third.awaitServing();
+      ObjectPath path = ObjectPath.plain("pages", "alone-" + start);
+      Waiting.that(path + " is written")
+          .until(() -> third.client().put(path.with("w", 1).with("dw", 1), "new").isAcknowledged());
+      written.add(path);
+      if (start.equals("first")) third.kill();
+    }
+
+    JVMS.startAll();
+    Waiting.that("the data is set aside")
+        .until(() -> third.disk().setAside().size() > copy.setAside().size());
+    JVMS.awaitSettled();
+    third.awaitVerified();
+
+    for (NodeProcess node : JVMS.all()) {
+      for (ObjectPath path : paths)
+        assertThat(node.client().get(path.with("r", 3)).status()).as("%s", path).isEqualTo(404);
+      for (ObjectPath path : written)
+        assertThat(node.client().get(path.with("r", 3)).values()).containsExactly("new");
+    }
+  }
+
   /** Without a new writer id, two values could have the same dot. */
   @Test
   void losesNoWriteWhenNodeReturnsWithDiskFromBeforeLastStart() throws IOException {

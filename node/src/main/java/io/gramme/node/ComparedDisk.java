@@ -1,12 +1,19 @@
 package io.gramme.node;
 
 import io.gramme.cluster.liveness.OwnDisk;
+import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
+import io.gramme.core.ring.Ring;
 import io.gramme.repair.reaping.ReapMarks;
 import io.gramme.service.NodeView;
+import io.gramme.storage.CarryOver;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.files.StorageFailedException;
+import io.gramme.storage.records.CarriedVersions;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,12 +31,14 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
   private final NodeView view;
   private final Executor blocking;
   private final Runnable restart;
+  private final Duration grace;
+  private final long startMillis;
   private volatile boolean mayServe;
   private volatile boolean isCopied;
-  private volatile boolean hasEarlierWrites;
   private volatile boolean isUnjudgedBackup;
 
   /**
+   * @param grace the minimum age of reaped tombstones
    * @param blocking runs disk writes
    * @param restart restarts the node
    */
@@ -37,6 +46,7 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
       DataDirectory directory,
       DataDirectory hints,
       NodeView view,
+      Duration grace,
       Executor blocking,
       Runnable restart) {
     this.directory = directory;
@@ -44,7 +54,8 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
     this.view = view;
     this.blocking = blocking;
     this.restart = restart;
-    this.hasEarlierWrites = directory.keptData().hasWrites();
+    this.grace = grace;
+    this.startMillis = view.nowMillis();
     this.isUnjudgedBackup = directory.keptData().isUnjudgedBackup();
     // A new directory has no data that could be outdated.
     view.publishComparingDisk(mark().stored() > 0);
@@ -82,8 +93,8 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
   }
 
   @Override
-  public int replicas() {
-    return view.ring().map(it -> it.version().replicas()).orElse(1);
+  public List<List<NodeId>> primaries() {
+    return view.ring().map(Ring::primaries).orElse(List.of());
   }
 
   @Override
@@ -92,37 +103,13 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
   }
 
   @Override
-  public boolean hasAcknowledgedWrites() {
-    return view.hasAcknowledgedWrites() || hasEarlierWrites && isRestored();
-  }
-
-  private boolean isRestored() {
-    return directory.repairs().isRestored() || view.state().identity().isOpen();
+  public void rememberUse() {
+    directory.keptData().recordUse(view.nowMillis());
   }
 
   @Override
-  public boolean hasEarlierWrites() {
-    return hasEarlierWrites;
-  }
-
-  @Override
-  public void rememberWrites() {
-    if (hasEarlierWrites || !view.hasAcknowledgedWrites()) return;
-    hasEarlierWrites = true;
-    blocking.execute(this::storeWrites);
-  }
-
-  @Override
-  public void forgetWrites() {
-    if (!hasEarlierWrites) return;
-    hasEarlierWrites = false;
-    blocking.execute(this::storeWrites);
-  }
-
-  /** Two of these tasks can run in any order. */
-  private synchronized void storeWrites() {
-    if (hasEarlierWrites) directory.keptData().recordWrites();
-    else directory.keptData().clearWrites();
+  public void forgetUse() {
+    directory.keptData().clearUse();
   }
 
   @Override
@@ -208,8 +195,12 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
   }
 
   @Override
-  public void setAside(String reason) {
+  public void setAside(String reason, long agreed, Set<Integer> needed) {
     LOG.error("The data of this node is outdated: {}. The node sets it aside and restarts", reason);
+    long sinceMillis =
+        CarriedVersions.sinceMillis(
+            directory.keptData().usedSinceMillis(), agreed, startMillis, grace);
+    new CarryOver(directory).request(new CarriedVersions(sinceMillis, needed));
     directory.requestSetAside(reason);
     restart.run();
   }

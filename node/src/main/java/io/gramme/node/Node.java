@@ -20,6 +20,7 @@ import io.gramme.service.NodeView;
 import io.gramme.service.overview.MemberClient;
 import io.gramme.service.ring.NewNodeClient;
 import io.gramme.service.status.Admin;
+import io.gramme.storage.CarryOver;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.FirstStart;
 import io.gramme.storage.HintDirectory;
@@ -202,6 +203,7 @@ public final class Node {
         new HintDirectory(settings.dataDirectory().resolve("hints"), directory)
             .open(settings.storage().with(MEMORY_FOR_HINTS), new SecureRandom()::nextLong);
     try {
+      new CarryOver(directory).perform(hints, settings.storage().with(MEMORY_FOR_HINTS));
       Node node = new Node(config, settings, peerClients, changeKinds, directory, hints);
       new ConversionRemains(settings.dataDirectory(), directory, hints).onStarted();
       return node;

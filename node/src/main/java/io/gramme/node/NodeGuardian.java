@@ -85,7 +85,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   /** The ring was read from disk or has changed. */
   record RingPublished(Ring ring) implements Command {}
 
-  record PeersPublished(Peers peers) implements Command {}
+  record PeersPublished(Peers peers, Set<NodeId> withheld) implements Command {}
 
   record RingStatePublished(RingState state) implements Command {}
 
@@ -216,6 +216,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
             dependencies.directory(),
             dependencies.hints(),
             dependencies.view(),
+            dependencies.settings().repair().tombstones().grace(),
             blocking,
             dependencies.restart());
     ringGossip = start(cluster.ringGossip(ring, disk), RingGossip.PATH);
@@ -351,15 +352,16 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   }
 
   private Behavior<Command> onPeersPublished(PeersPublished message) {
-    dependencies.view().publishPeers(message.peers());
+    Peers forData = message.peers().withUnreachable(message.withheld());
+    dependencies.view().publishPeers(forData);
     faults.follow(message.peers(), getContext().getSystem());
-    coordinators.tell(new Coordinators.PeersChanged(message.peers()));
-    hintBuffers.tell(new HintBuffers.PeersChanged(message.peers()));
-    antiEntropy.tell(new AntiEntropy.PeersChanged(message.peers()));
-    enroller.tellPeers(message.peers());
-    reaper.tellPeers(message.peers());
-    transfers.tell(new Transfers.PeersChanged(message.peers()));
-    scanners.forEach(scanner -> scanner.tellPeers(message.peers()));
+    coordinators.tell(new Coordinators.PeersChanged(forData));
+    hintBuffers.tell(new HintBuffers.PeersChanged(forData));
+    antiEntropy.tell(new AntiEntropy.PeersChanged(forData));
+    enroller.tellPeers(forData);
+    reaper.tellPeers(forData);
+    transfers.tell(new Transfers.PeersChanged(forData));
+    scanners.forEach(scanner -> scanner.tellPeers(forData));
     tellCatalogs(new CatalogKeeper.PeersChanged(message.peers()));
     ring.tell(new RingKeeper.PeersChanged(message.peers()));
     ringGossip.tell(new RingGossip.PeersChanged(message.peers()));

@@ -6,6 +6,7 @@ import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.cluster.ringstate.RingGossip;
 import io.gramme.core.model.NodeId;
 import io.gramme.service.NodeView;
+import java.util.Set;
 import java.util.SortedMap;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -19,8 +20,8 @@ record PeerMonitorListener(
     implements PeerMonitor.Listener {
 
   @Override
-  public void peersChanged(Peers peers) {
-    guardian.tell(new NodeGuardian.PeersPublished(peers));
+  public void peersChanged(Peers peers, Set<NodeId> withheld) {
+    guardian.tell(new NodeGuardian.PeersPublished(peers, withheld));
   }
 
   @Override

@@ -47,7 +47,6 @@ public final class NodeView {
   private volatile RingState state;
   private volatile MembershipStatus membershipStatus = MembershipStatus.UNKNOWN;
   private volatile boolean isComparingDisk;
-  private volatile boolean hasAcknowledgedWrites;
   private volatile SortedMap<NodeId, ProbeAnswer> probeAnswers = Collections.emptySortedMap();
   private volatile BucketCatalog catalog;
   private final Set<String> behind = ConcurrentHashMap.newKeySet();
@@ -123,15 +122,6 @@ public final class NodeView {
   /** Sets whether the node must compare its disk with other members before it serves. */
   public void publishComparingDisk(boolean now) {
     isComparingDisk = now;
-  }
-
-  public void publishAcknowledgedWrite() {
-    if (!hasAcknowledgedWrites) hasAcknowledgedWrites = true;
-  }
-
-  /** Whether the node has acknowledged a write since it started. */
-  public boolean hasAcknowledgedWrites() {
-    return hasAcknowledgedWrites;
   }
 
   public void publishProbeAnswers(SortedMap<NodeId, ProbeAnswer> now) {

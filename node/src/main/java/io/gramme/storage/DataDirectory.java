@@ -421,6 +421,10 @@ public final class DataDirectory implements AutoCloseable {
     return writes;
   }
 
+  Path root() {
+    return root;
+  }
+
   LogSync logSync() {
     return logSync;
   }

@@ -34,7 +34,8 @@ public final class FullRepairs {
     this.keptData = keptData;
     readReasons();
     this.lostData =
-        new LostDataFile(root, isEmptied || isRestored ? files.repairs().reasons().firstKey() : 0);
+        new LostDataFile(
+            root, isEmptied || isRestored ? files.repairs().reasons().firstKey() : 0, isEmptied);
   }
 
   /**

@@ -4,6 +4,7 @@ import io.gramme.storage.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,13 +19,15 @@ public final class KeptData {
   private static final Logger LOG = LoggerFactory.getLogger(KeptData.class);
 
   private final DurableFile outdated;
-  private final DurableFile written;
+  private final DurableFile used;
   private final DurableFile unjudged;
   private volatile boolean isUnrepaired;
+  private boolean isUseRecorded;
 
   KeptData(Path root) {
     this.outdated = new DurableFile(root.resolve(OUTDATED));
-    this.written = new DurableFile(root.resolve("written-after-restore"));
+    this.used = new DurableFile(root.resolve("unjudged-since"));
+    this.isUseRecorded = used.exists();
     this.unjudged = new DurableFile(root.resolve(UNJUDGED));
   }
 
@@ -64,20 +67,25 @@ public final class KeptData {
     return outdated.path().toFile().lastModified();
   }
 
-  /** Records that the data can have writes that no member with newer data has. It blocks. */
-  public synchronized void recordWrites() {
-    if (!hasWrites())
-      write(written, "This directory has acknowledged writes before it met all members.");
+  /** Records the time from which the data can have writes that no newer member has. It blocks. */
+  public synchronized void recordUse(long nowMillis) {
+    if (!isUseRecorded) isUseRecorded = write(used, Long.toString(nowMillis));
   }
 
-  /** Undoes {@link #recordWrites}. It blocks. */
-  public synchronized void clearWrites() {
-    delete(written);
+  /** Undoes {@link #recordUse}. It blocks. */
+  public synchronized void clearUse() {
+    if (isUseRecorded) delete(used);
+    isUseRecorded = false;
   }
 
-  /** Whether {@link #recordWrites} is in effect. It reads the disk. */
-  public boolean hasWrites() {
-    return written.exists();
+  /** The first time of {@link #recordUse}, in milliseconds since 1970. It reads the disk. */
+  public synchronized OptionalLong usedSinceMillis() {
+    if (!isUseRecorded) return OptionalLong.empty();
+    try {
+      return OptionalLong.of(Long.parseLong(used.text().strip()));
+    } catch (IOException | NumberFormatException e) {
+      return OptionalLong.of(used.path().toFile().lastModified());
+    }
   }
 
   private static void delete(DurableFile file) {
@@ -88,11 +96,13 @@ public final class KeptData {
     }
   }
 
-  private static void write(DurableFile file, String text) {
+  private static boolean write(DurableFile file, String text) {
     try {
       file.replace(text + "\n");
+      return true;
     } catch (IOException e) {
       LOG.error("Cannot write {}: {}", file.path(), e.getMessage());
+      return false;
     }
   }
 }

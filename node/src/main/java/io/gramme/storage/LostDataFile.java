@@ -18,18 +18,23 @@ public final class LostDataFile {
 
   private static final Logger LOG = LoggerFactory.getLogger(LostDataFile.class);
 
+  private static final String EMPTY = "This directory was empty after an earlier start.\n";
+
   private final DurableFile file;
   private final DurableFile refilled;
   private final FileTime start = FileTime.fromMillis(System.currentTimeMillis());
   private final int emptyStart;
+  private final boolean isEmptied;
   private final boolean isKnown;
   private boolean isRecorded;
 
   /**
    * @param emptyStart the start at which the directory was empty or restored; 0 if it is repaired
    *     since
+   * @param isEmptied whether it was empty at that start
    */
-  LostDataFile(Path root, int emptyStart) {
+  LostDataFile(Path root, int emptyStart, boolean isEmptied) {
+    this.isEmptied = isEmptied;
     this.file = new DurableFile(root.resolve(NAME));
     this.refilled = new DurableFile(root.resolve("refilled"));
     this.emptyStart = emptyStart;
@@ -43,14 +48,19 @@ public final class LostDataFile {
    * @param knownStart another start that a peer has seen; 0 if there is none
    */
   void onKnownStart(long knownStart) {
-    if (!isKnown && knownStart > 0 && knownStart < emptyStart) record();
+    if (!isKnown && knownStart > 0 && knownStart < emptyStart) record(isEmptied);
+  }
+
+  /** Records a start with an older disk. */
+  void record() {
+    record(false);
   }
 
   /** Peers repeat what they know, so only the first call of a start counts. */
-  synchronized void record() {
+  private synchronized void record(boolean wasEmpty) {
     if (isRecorded) return;
     try {
-      file.replace("This directory lacks data of an earlier start.\n");
+      file.replace(wasEmpty ? EMPTY : "This directory lacks data of an earlier start.\n");
       isRecorded = true;
       // A peer can have completed its repair with this node before the loss showed.
       Files.setLastModifiedTime(file.path(), start);
@@ -76,6 +86,15 @@ public final class LostDataFile {
   /** The time of {@link #onRepaired} in milliseconds since 1970, or 0. It reads the disk. */
   public long refilledMillis() {
     return refilled.path().toFile().lastModified();
+  }
+
+  /** Whether the last loss was a start with an empty disk. It reads the disk. */
+  public boolean wasEmpty() {
+    try {
+      return file.exists() && file.text().equals(EMPTY);
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   /** The time of the last loss in milliseconds since 1970, or 0. It reads the disk. */

@@ -59,7 +59,7 @@ record OutdatedData(Path root) {
    * @param startCount the start count, which names the folder
    */
   Path setAside(int startCount) throws IOException {
-    Path aside = root.resolve("outdated-" + startCount);
+    Path aside = folder(startCount);
     Files.createDirectories(aside);
     if (Files.exists(aside.resolve(DATABASE))) deleteUnusedDatabase();
     boolean hasLeft = requested().equals(Optional.of(AFTER_LEAVE));
@@ -71,6 +71,11 @@ record OutdatedData(Path root) {
     if (!hasLeft) keepEngine(aside);
     new DurableFolder(root).sync();
     return aside;
+  }
+
+  /** The folder of the data that was set aside after a start. */
+  Path folder(int startCount) {
+    return root.resolve("outdated-" + startCount);
   }
 
   /** The journal stays, and the engine of the records selects the library that can read it. */

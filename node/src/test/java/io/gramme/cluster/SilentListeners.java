@@ -18,6 +18,7 @@ import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingIdentity;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 
 /** Listeners that ignore all reports. A test overrides the methods that it observes. */
@@ -27,7 +28,7 @@ public final class SilentListeners {
 
   public static class OfPeerMonitor implements PeerMonitor.Listener {
     @Override
-    public void peersChanged(Peers peers) {}
+    public void peersChanged(Peers peers, Set<NodeId> withheld) {}
 
     @Override
     public void ownAnswerChanged(ProbeAnswer answer) {}

@@ -157,7 +157,7 @@ public final class DiskFaults {
   }
 
   /** The product has found that the data is older than a reaped delete. */
-  void setAside() {
+  void setAside(Set<Integer> needed) {
     if (machine.isRemoved()) {
       machine.end();
       return;
@@ -166,7 +166,23 @@ public final class DiskFaults {
     if (!mayBeOutdated)
       throw new ViolationException("I1: " + machine.id + " sets the data of its latest disk aside");
     mayBeOutdated = !world.members.latestRing().isMember(machine.id);
-    replace(Loss.EMPTY_DIRECTORY, Directory.empty(machine), machine.ring());
+    replace(Loss.EMPTY_DIRECTORY, carrying(needed), machine.ring());
+  }
+
+  /** A new directory with the records of some partitions, from which it rebuilds all else. */
+  private Directory carrying(Set<Integer> partitions) {
+    if (partitions.isEmpty()) return Directory.empty(machine);
+    Directory next = machine.directory.restored(machine);
+    Disk disk = next.records.disk;
+    Ring ring = machine.ring();
+    disk.lose(
+        key ->
+            !StoredCopy.isOfRecord(key)
+                || StoredCopy.of(key, disk.get(key).orElseThrow())
+                    .filter(it -> partitions.contains(ring.partitionOf(it.key())))
+                    .isEmpty());
+    next.records.apply(Loss.DAMAGED_TABLE);
+    return next;
   }
 
   /** The product warns that deleted keys can return from this disk. */

@@ -270,20 +270,16 @@ public final class PeerView implements OwnDisk, ReapMarks.Disk {
   }
 
   @Override
-  public int replicas() {
-    return machine.ring().version().replicas();
+  public List<List<NodeId>> primaries() {
+    return machine.ring().primaries();
   }
 
+  /** No history lets an outdated disk take writes. */
   @Override
-  public boolean hasEarlierWrites() {
-    return false;
-  }
+  public void rememberUse() {}
 
   @Override
-  public void rememberWrites() {}
-
-  @Override
-  public void forgetWrites() {}
+  public void forgetUse() {}
 
   /** For clients and peers, a restored node that waits is down. */
   @Override
@@ -303,11 +299,6 @@ public final class PeerView implements OwnDisk, ReapMarks.Disk {
   }
 
   @Override
-  public boolean hasAcknowledgedWrites() {
-    return false;
-  }
-
-  @Override
   public void serve() {
     isServing = true;
   }
@@ -318,7 +309,7 @@ public final class PeerView implements OwnDisk, ReapMarks.Disk {
   }
 
   @Override
-  public void setAside(String reason) {
-    machine.disks.setAside();
+  public void setAside(String reason, long agreed, Set<Integer> needed) {
+    machine.disks.setAside(needed);
   }
 }

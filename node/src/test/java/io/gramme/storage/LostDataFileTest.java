@@ -14,16 +14,16 @@ class LostDataFileTest {
 
   @Test
   void newNodeHasLostNothingAlsoAfterARestart() {
-    var file = new LostDataFile(root, 100);
+    var file = new LostDataFile(root, 100, true);
     file.onKnownStart(0);
     file.onKnownStart(100);
-    new LostDataFile(root, 0).onKnownStart(101);
+    new LostDataFile(root, 0, false).onKnownStart(101);
     assertThat(file.millis()).isZero();
   }
 
   @Test
   void keepsTheTimeOfTheFirstRepairAfterALoss() throws IOException {
-    var file = new LostDataFile(root, 0);
+    var file = new LostDataFile(root, 0, false);
     file.onRepaired();
     assertThat(file.refilledMillis()).isZero();
     file.record();
@@ -31,27 +31,36 @@ class LostDataFileTest {
     file.onRepaired();
     Files.setLastModifiedTime(root.resolve("refilled"), FileTime.fromMillis(2_000));
 
-    new LostDataFile(root, 0).onRepaired();
+    new LostDataFile(root, 0, false).onRepaired();
 
     assertThat(file.refilledMillis()).isEqualTo(2_000);
   }
 
   @Test
   void keepsTheTimeOfALossWhenTheNodeRestartsDuringItsRepair() throws IOException {
-    new LostDataFile(root, 100).onKnownStart(99);
+    new LostDataFile(root, 100, true).onKnownStart(99);
     Files.setLastModifiedTime(root.resolve(LostDataFile.NAME), FileTime.fromMillis(1_000));
-    var restarted = new LostDataFile(root, 100);
+    var restarted = new LostDataFile(root, 100, true);
     restarted.onKnownStart(99);
     assertThat(restarted.millis()).isEqualTo(1_000);
   }
 
   @Test
   void keepsLossUntilAnOperatorDeletesTheFile() throws IOException {
-    var file = new LostDataFile(root, 100);
+    var file = new LostDataFile(root, 100, true);
     file.onKnownStart(99);
-    assertThat(new LostDataFile(root, 0).millis()).isPositive();
+    assertThat(new LostDataFile(root, 0, false).millis()).isPositive();
     Files.delete(root.resolve(LostDataFile.NAME));
     file.onKnownStart(99);
     assertThat(file.millis()).isZero();
+  }
+
+  @Test
+  void tellsEmptyDiskFromOlderOne() {
+    var file = new LostDataFile(root, 100, true);
+    file.onKnownStart(99);
+    assertThat(file.wasEmpty()).isTrue();
+    new LostDataFile(root, 0, false).record();
+    assertThat(file.wasEmpty()).isFalse();
   }
 }

@@ -6,7 +6,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,9 +18,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A snapshot looks like the disk of a crashed node, so one rule judges every disk, restored or
  * not. The first members that answer can be empty or outdated too, so each further member judges
- * the disk again. By then, the data of a snapshot can have reached those first members, and the
- * status warns. A restored node knows that its data can be outdated, and waits instead. Not
- * thread-safe.
+ * the disk again. Until all have, the disk exchanges data only with those that share its age. A
+ * restored node knows that its data can be outdated, and waits instead. Not thread-safe.
  */
 public final class DiskCheck {
 
@@ -45,9 +46,29 @@ public final class DiskCheck {
     this.disk = disk;
   }
 
-  /** A waiting node passes the agreed mark on, so that an equally old disk does not rely on it. */
+  /**
+   * A waiting node passes the agreed mark on, so that an equally old disk does not rely on it. A
+   * backup lacks that mark, so an older disk would follow its stored one, and hide its own age.
+   */
   ReapMark mark() {
-    return disk.mark().merge(new ReapMark(0, awaitedMark));
+    return (disk.isUnjudgedBackup() ? ReapMark.NEW : disk.mark())
+        .merge(new ReapMark(0, awaitedMark));
+  }
+
+  /**
+   * The members with which this node must exchange no data yet. A disk without a mark would take
+   * its first one from a newer member, and nothing would show the age of the data that it has
+   * copied.
+   */
+  Set<NodeId> withheld(PeerEndpoints ring) {
+    if (hasPassed) return Set.of();
+    boolean hasMark = disk.mark().stored() > 0;
+    return lastAnswers.values().stream()
+        .filter(it -> hasMark != (it.mark().stored() > 0))
+        // Otherwise this node is already storing the mark of that member.
+        .filter(it -> hasMark || it.ringEpoch() < ring.epoch())
+        .map(ProbeAnswer::id)
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   boolean isEmptied() {
@@ -87,33 +108,32 @@ public final class DiskCheck {
     // Read before the mark, because a new mark replaces the time.
     boolean isJudged = !disk.isCurrentByTime();
     DiskComparison comparison = new DiskComparison(disk.mark(), List.copyOf(lastAnswers.values()));
-    hasPassed |=
-        isJudged
-            && lastAnswers.size() >= ring.members() - 1
-            && !comparison.own().isOlderThan(comparison.agreed());
-    if (hasPassed) disk.forgetWrites();
-    else disk.rememberWrites();
-    if (isJudged && !mayKeepData(age(comparison, ring), comparison)) return false;
+    hasPassed |= isJudged && lastAnswers.size() >= ring.members() - 1 && !comparison.isOutdated();
+    if (isJudged && !mayKeepData(comparison, ring)) return false;
     if (disk.isUnjudgedBackup() && !judgeBackup(ring)) return false;
     // The disk stores a higher mark only later.
     highestAgreed = Math.max(highestAgreed, comparison.agreed());
     hasUsedPeers |= members.stream().anyMatch(it -> !isOutdated(it, ring));
     boolean isAlone = ring.members() == 1;
     if (isAlone || mayFollow(members, ring)) follow(comparison);
-    if (isAlone || !members.isEmpty() || ++rounds >= ROUNDS_WITHOUT_ANSWER) disk.serve();
+    if (!isAlone && members.isEmpty() && ++rounds < ROUNDS_WITHOUT_ANSWER) return true;
+    if (hasPassed) disk.forgetUse();
+    else disk.rememberUse();
+    disk.serve();
     return true;
   }
 
   /**
-   * Only a member that has kept its disk knows all reapings. If all members have answered and none
-   * has, the backup is the best that the ring has.
+   * Only a member that has kept its disk knows all reapings, and one with a lower mark has not. If
+   * all members have answered and none has, the backup is the best that the ring has.
    *
    * @return false while the node must wait
    */
   private boolean judgeBackup(PeerEndpoints ring) {
     if (lastAnswers.size() >= ring.members() - 1
         || lastAnswers.values().stream()
-            .anyMatch(it -> !it.isEmptied() && it.mark().stored() > 0)) {
+            .anyMatch(
+                it -> !it.isEmptied() && it.mark().stored() >= Math.max(1, disk.mark().stored()))) {
       disk.onBackupJudged();
       return true;
     }
@@ -156,52 +176,33 @@ public final class DiskCheck {
     if (!disk.mark().merge(higher).equals(disk.mark())) disk.follow(higher);
   }
 
-  private DiskComparison.Age age(DiskComparison comparison, PeerEndpoints ring) {
-    // A write with the default quorum has two replicas, so one further member can have lost it.
-    int replicas = disk.hasEarlierWrites() ? Math.min(2, disk.replicas()) : disk.replicas();
-    DiskComparison.Age age = comparison.age(ring.members(), replicas);
+  private boolean mayKeepData(DiskComparison comparison, PeerEndpoints ring) {
+    if (!comparison.isOutdated() || keptBeside >= comparison.agreed()) return true;
+    List<List<NodeId>> primaries = disk.primaries();
+    Optional<Set<Integer>> needed = comparison.withoutCurrentReplica(self, primaries);
+    if (needed.isPresent() && needed.get().size() == primaries.size()) {
+      keptBeside = comparison.agreed();
+      report(comparison, needed.get());
+      return true;
+    }
     // The ring of an old disk lacks the members that have joined since, and they can need its data.
-    return age == DiskComparison.Age.OUTDATED && comparison.ringEpoch() > ring.epoch()
-        ? DiskComparison.Age.UNDECIDED
-        : age;
+    if (needed.isPresent() && comparison.ringEpoch() <= ring.epoch())
+      setAside(comparison, needed.get());
+    else if (hasUsedPeers) restartToWait(comparison);
+    else awaitMembers(comparison);
+    return false;
   }
 
-  private boolean mayKeepData(DiskComparison.Age age, DiskComparison comparison) {
-    if (keptBeside >= comparison.agreed()) return true;
-    return switch (age) {
-      case UNKNOWN, CURRENT -> true;
-      case OUTDATED_LIKE_OTHERS -> keep(comparison, "other members lack data too");
-      case OUTDATED, UNDECIDED -> {
-        if (disk.hasAcknowledgedWrites())
-          yield keep(comparison, "it has acknowledged writes that its peers may lack");
-        if (age == DiskComparison.Age.OUTDATED) setAside(comparison);
-        else if (hasUsedPeers) restartToWait(comparison);
-        else awaitMembers(comparison);
-        yield false;
-      }
-    };
-  }
-
-  private boolean keep(DiskComparison comparison, String reason) {
-    keptBeside = comparison.agreed();
+  private void report(DiskComparison comparison, Set<Integer> needed) {
     disk.reportOutdated();
     LOG.warn(
         "Node {} has data from before deletes that its ring has reaped: reap mark {}, agreed mark"
-            + " {}. It does not discard the data, because {}. Deleted keys may return",
+            + " {}. It keeps what it has of the {} partitions without a current replica. Deleted"
+            + " keys may return there",
         self,
         comparison.own().stored(),
         comparison.agreed(),
-        reason);
-    return true;
-  }
-
-  private void end() {
-    isEnding = true;
-    if (!hasUsedPeers) return;
-    // An empty member takes its mark from the newest member, whoever has filled it.
-    disk.reportOutdated();
-    LOG.warn(
-        "Other members can have copied outdated data from node {}. Deleted keys may return", self);
+        needed.size());
   }
 
   /**
@@ -209,17 +210,21 @@ public final class DiskCheck {
    */
   private void restartToWait(DiskComparison comparison) {
     disk.hold();
-    end();
+    isEnding = true;
     disk.restartAsOutdated(comparison.agreed());
   }
 
-  private void setAside(DiskComparison comparison) {
-    end();
+  private void setAside(DiskComparison comparison, Set<Integer> needed) {
+    isEnding = true;
+    if (needed.stream().map(disk.primaries()::get).anyMatch(it -> it.contains(self)))
+      report(comparison, needed);
     disk.setAside(
         "it stores the reap mark "
             + comparison.own().stored()
             + ", and the other members have agreed on "
-            + comparison.agreed());
+            + comparison.agreed(),
+        comparison.agreed(),
+        needed);
   }
 
   private void awaitMembers(DiskComparison comparison) {

@@ -1,7 +1,12 @@
 package io.gramme.cluster.liveness;
 
+import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Compares the data of a node with that of the members that have answered.
@@ -11,21 +16,8 @@ import java.util.List;
  */
 record DiskComparison(ReapMark own, List<ProbeAnswer> members) {
 
-  /** The result of the comparison. */
-  enum Age {
-    /** No member has answered. */
-    UNKNOWN,
-    /** The disk has followed all reaped deletes. */
-    CURRENT,
-    /** The disk lacks a reaped delete, and each partition has a replica with newer data. */
-    OUTDATED,
-    /**
-     * The disk lacks a reaped delete, and so many other members do too, or are empty, that it may
-     * have the only copy of a partition.
-     */
-    OUTDATED_LIKE_OTHERS,
-    /** The disk lacks a reaped delete, and the missing members decide what follows. */
-    UNDECIDED
+  boolean isOutdated() {
+    return own.isOlderThan(agreed());
   }
 
   /** The highest mark that all members have stored. An outdated disk can have recorded it. */
@@ -39,25 +31,28 @@ record DiskComparison(ReapMark own, List<ProbeAnswer> members) {
   }
 
   /**
-   * Several disks can be lost or outdated, and each node decides alone. The data therefore goes
-   * only when so many members are current that each partition has one.
+   * The partitions that have no current replica, so that outdated data is the best that the ring
+   * has. Several disks can be lost or outdated, and each node decides alone.
    *
-   * @param ringSize the number of members, with this node
+   * @param primaries those of each partition
+   * @return empty while that depends on a member that has not answered
    */
-  Age age(int ringSize, int replicas) {
-    if (!own.isOlderThan(agreed())) return members.isEmpty() ? Age.UNKNOWN : Age.CURRENT;
-    int dispensable = Math.min(replicas, ringSize) - 1;
-    if (lacking() >= dispensable) return Age.OUTDATED_LIKE_OTHERS;
-    return members.size() - lacking() >= ringSize - dispensable ? Age.OUTDATED : Age.UNDECIDED;
+  Optional<Set<Integer>> withoutCurrentReplica(NodeId self, List<List<NodeId>> primaries) {
+    Set<NodeId> current = new HashSet<>();
+    Set<NodeId> lacking = new HashSet<>(Set.of(self));
+    for (ProbeAnswer member : members)
+      (member.isEmptied() || member.mark().isOlderThan(agreed()) ? lacking : current)
+          .add(member.id());
+    Set<Integer> found = new HashSet<>();
+    for (int partition = 0; partition < primaries.size(); partition++) {
+      if (lacking.containsAll(primaries.get(partition))) found.add(partition);
+      else if (Collections.disjoint(current, primaries.get(partition))) return Optional.empty();
+    }
+    return Optional.of(found);
   }
 
   /** The latest ring that a member has. */
   long ringEpoch() {
     return members.stream().mapToLong(ProbeAnswer::ringEpoch).max().orElse(0);
-  }
-
-  /** The number of members that are empty or outdated. */
-  private long lacking() {
-    return members.stream().filter(it -> it.isEmptied() || it.mark().isOlderThan(agreed())).count();
   }
 }

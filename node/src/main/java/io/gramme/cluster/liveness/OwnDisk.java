@@ -1,6 +1,9 @@
 package io.gramme.cluster.liveness;
 
+import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
+import java.util.List;
+import java.util.Set;
 
 /** The disk of this node, as {@link DiskCheck} uses it. */
 public interface OwnDisk {
@@ -23,26 +26,20 @@ public interface OwnDisk {
   /** Whether the backup has no reap mark, but is too young to lack a reaped delete. */
   boolean isCurrentByTime();
 
-  /** The number of replicas of each partition in the ring. */
-  int replicas();
+  /** The nodes that store each partition of the ring, with the usual number of replicas. */
+  List<List<NodeId>> primaries();
 
   /** Whether the node is a member of the ring or joins it. */
   boolean isParticipant();
 
-  /** Whether this start, or one since a restore, has acknowledged writes that others may lack. */
-  boolean hasAcknowledgedWrites();
-
   /**
-   * Whether an earlier start has acknowledged writes before all members had judged the disk. A
-   * snapshot from that time says so too, although the ring has all its writes.
+   * Records that the disk takes writes before all members have judged it, so that {@link #setAside}
+   * keeps them, also after a restart. The first call blocks briefly.
    */
-  boolean hasEarlierWrites();
+  void rememberUse();
 
-  /** Records for later starts whether this one has acknowledged writes. Does not block. */
-  void rememberWrites();
-
-  /** Undoes {@link #rememberWrites}, because all members have judged the disk. Does not block. */
-  void forgetWrites();
+  /** Undoes {@link #rememberUse}, because all members have judged the disk. Can block briefly. */
+  void forgetUse();
 
   /** Rejects requests of clients until {@link #serve}. */
   void hold();
@@ -62,6 +59,11 @@ public interface OwnDisk {
   /** Stores a mark as agreed that the data lacks, and restarts the node. Blocks briefly. */
   void restartAsOutdated(long agreed);
 
-  /** Sets the data aside and restarts the node. */
-  void setAside(String reason);
+  /**
+   * Sets the data aside and restarts the node. The writes since {@link #rememberUse} stay.
+   *
+   * @param agreed the mark that the data lacks
+   * @param needed the partitions that stay whole
+   */
+  void setAside(String reason, long agreed, Set<Integer> needed);
 }

@@ -65,8 +65,12 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command> {
 
   /** Receives what the actor reports, in its turns. */
   public interface Listener {
-    /** A peer has appeared, disappeared or moved. */
-    void peersChanged(Peers peers);
+    /**
+     * A peer has appeared, disappeared or moved.
+     *
+     * @param withheld those that may get the ring, but with which no records may be exchanged
+     */
+    void peersChanged(Peers peers, Set<NodeId> withheld);
 
     void ownAnswerChanged(ProbeAnswer answer);
 
@@ -120,6 +124,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command> {
   private final Suspicions suspicions = new Suspicions();
   private final Quarantines quarantines = new Quarantines();
   private Peers published = Peers.NONE;
+  private Set<NodeId> withheld = Set.of();
   private ProbeAnswer publishedAnswer;
 
   /** The nodes that this one probes because they sent a probe. */
@@ -373,10 +378,12 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command> {
     Function<PeerAddresses.Entry, ClusterReport> reports = cluster.reports();
     peerTable = peerTable.after(reports, now());
     Peers now = suspicions.mark(peerTable.peers(reports, now()), now());
-    if (!now.equals(published)) {
+    Set<NodeId> withheldNow = disk.withheld(peerTable.endpoints());
+    if (!now.equals(published) || !withheldNow.equals(withheld)) {
       if (LOG.isDebugEnabled()) LOG.debug("Peers: {}", now.changesSince(published));
       published = now;
-      dependencies.listener().peersChanged(now);
+      withheld = withheldNow;
+      dependencies.listener().peersChanged(now, withheld);
     }
     ProbeAnswer answer = answer();
     if (!answer.equals(publishedAnswer)) {

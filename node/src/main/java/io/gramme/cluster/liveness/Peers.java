@@ -65,6 +65,15 @@ public record Peers(Map<NodeId, Peer> byId) {
     return peer != null && peer.isSuspected();
   }
 
+  /** The same peers, of which some count as down. */
+  public Peers withUnreachable(Set<NodeId> ids) {
+    if (ids.isEmpty()) return this;
+    Map<NodeId, Peer> all = new TreeMap<>(byId);
+    for (NodeId id : ids)
+      all.computeIfPresent(id, (any, it) -> new Peer(id, it.address(), false, false, it.paths()));
+    return new Peers(all);
+  }
+
   /** All reachable peers. */
   public Set<NodeId> reachable() {
     return ids(Peer::isReachable);

@@ -3,7 +3,8 @@ package io.gramme.core.model;
 /**
  * The progress of tombstone reaping that a disk has recorded. Before tombstones are reaped, every
  * member stores a higher number than any member had. A disk with a lower number than the agreed one
- * is therefore older than a reaped tombstone, and may contain the deleted value.
+ * is therefore older than a reaped tombstone, and may contain the deleted value. A new number is at
+ * least the time of its reaping, in milliseconds since 1970.
  *
  * @param stored highest number that the disk has stored; 0 for a new directory, which accepts any
  *     number

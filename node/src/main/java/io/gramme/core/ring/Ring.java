@@ -233,6 +233,13 @@ public final class Ring {
         : base.lists().united(partition);
   }
 
+  /** The first nodes of each {@link #preferenceList}, as many as the ring has replicas. */
+  public List<List<NodeId>> primaries() {
+    return IntStream.range(0, partitions())
+        .mapToObj(it -> preferenceList(it).stream().limit(version().replicas()).toList())
+        .toList();
+  }
+
   /** The preference list after the partition has settled. */
   public List<NodeId> targetList(int partition) {
     return base.lists().target(checked(partition));

@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param missingVotes empty while the member does not know its votes
  * @param damageMillis the time at which it last found damaged or lost data
  * @param lostDataMillis the time at which it last returned with an empty or older disk
+ * @param hadEmptyDisk whether that disk was empty
  * @param refilledMillis the end of its repair after that; 0 until then
  * @param keptOutdatedMillis the time at which it last kept data that is older than a reaped delete
  * @param certificateFault the reason why others reject its certificate; empty if there is none
@@ -57,6 +58,7 @@ public record MemberReport(
     List<RaisedBucket> raisedBuckets,
     long damageMillis,
     @JsonInclude(Include.NON_DEFAULT) long lostDataMillis,
+    @JsonInclude(Include.NON_DEFAULT) boolean hadEmptyDisk,
     @JsonInclude(Include.NON_DEFAULT) long refilledMillis,
     @JsonInclude(Include.NON_DEFAULT) long keptOutdatedMillis,
     long damagedTableSinceMillis,
@@ -96,6 +98,7 @@ public record MemberReport(
           List.of(),
           0,
           0,
+          false,
           0,
           0,
           0,
@@ -147,6 +150,7 @@ public record MemberReport(
         raisedBuckets,
         damageMillis,
         lostDataMillis,
+        hadEmptyDisk,
         refilledMillis,
         keptOutdatedMillis,
         damagedTableSinceMillis,

@@ -12,12 +12,12 @@ import java.util.Set;
  *
  * @param asked the mark that the members store now
  * @param outstanding members that have not stored it
- * @param highest largest number of all marks so far
+ * @param highest largest number of all marks so far, or the time of the beginning if that is larger
  */
 record MarkRound(Set<NodeId> members, ReapMark asked, Set<NodeId> outstanding, long highest) {
 
-  static MarkRound begin(Set<NodeId> members) {
-    return new MarkRound(members, ReapMark.NEW, members, 0);
+  static MarkRound begin(Set<NodeId> members, long nowMillis) {
+    return new MarkRound(members, ReapMark.NEW, members, nowMillis);
   }
 
   /** A member now has this mark. A reply to an earlier step has a lower one, and has no effect. */

@@ -99,7 +99,7 @@ final class SharedMarks {
       this.number = number;
       this.audience = audience;
       this.rounds = rounds;
-      this.round = MarkRound.begin(Set.copyOf(audience.participants()));
+      this.round = MarkRound.begin(Set.copyOf(audience.participants()), host.node().nowMillis());
     }
 
     /** A later ring can have a member that this mark does not reach. */

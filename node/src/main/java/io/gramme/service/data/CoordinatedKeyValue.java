@@ -229,7 +229,6 @@ public final class CoordinatedKeyValue implements KeyValue {
               figures.writeEnded(key, decision.ofWrite(), startNanos, options.timeout());
               if (!(decision instanceof Decision.Changed)) return decision;
               if (isOvertakenByRestore()) return new Decision.Refused(new Refusal.OutcomeUnknown());
-              view.publishAcknowledgedWrite();
               return decision;
             });
   }
@@ -395,7 +394,6 @@ public final class CoordinatedKeyValue implements KeyValue {
     figures.writeEnded(key, outcome, startNanos, options.timeout());
     if (!(outcome instanceof WriteOutcome.Written)) return outcome;
     if (isOvertakenByRestore()) return new WriteOutcome.Refused(new Refusal.OutcomeUnknown());
-    view.publishAcknowledgedWrite();
     return outcome;
   }
 

@@ -27,6 +27,7 @@ public final class DiskReport {
   private volatile Disk disk = Disk.UNKNOWN;
   private volatile Optional<DiskSpace> space = Optional.empty();
   private volatile long lostDataMillis;
+  private volatile boolean hadEmptyDisk;
   private volatile long refilledMillis;
   private volatile long keptOutdatedMillis;
 
@@ -74,7 +75,9 @@ public final class DiskReport {
    * it needs no time, so that a full disk appears soon. It can wait for the engine.
    */
   public void readFreeSpace(long bytes) {
-    lostDataMillis = directory.repairs().lostData().millis();
+    long lossMillis = directory.repairs().lostData().millis();
+    hadEmptyDisk = directory.repairs().lostData().wasEmpty();
+    lostDataMillis = lossMillis;
     long repairMillis = directory.repairs().lostData().refilledMillis();
     refilledMillis = lostDataMillis != 0 && repairMillis >= lostDataMillis ? repairMillis : 0;
     keptOutdatedMillis = directory.keptData().outdatedMillis();
@@ -138,6 +141,10 @@ public final class DiskReport {
 
   long lostDataMillis() {
     return lostDataMillis;
+  }
+
+  boolean hadEmptyDisk() {
+    return hadEmptyDisk;
   }
 
   long refilledMillis() {

@@ -178,6 +178,7 @@ public final class NodeReport {
         BucketQuorums.raisedBuckets(view.antiEntropy().raised()),
         damageMillis,
         disk.lostDataMillis(),
+        disk.hadEmptyDisk(),
         disk.refilledMillis(),
         disk.keptOutdatedMillis(),
         conditions.since(DAMAGED_TABLE),

@@ -133,27 +133,90 @@ class DiskCheckTest {
 
   /** Three of four hosts have lost their disks, and the one with a snapshot starts first. */
   @Test
-  void keepsSnapshotThatHasTheOnlyCopyOfAPartition() {
-    MemoryDisk disk = new MemoryDisk(OLD);
+  void keepsAndReportsOnlyPartitionsWithoutCurrentReplica() {
+    MemoryDisk disk = ofFour();
     DiskCheck check = check(disk);
     assertThat(check.mayUsePeers(List.of(current(DAN)), FOUR)).isFalse();
     assertThat(check.mayUsePeers(List.of(answer(BOB, ReapMark.NEW, true)), FOUR)).isFalse();
     assertThat(check.lacksData()).isFalse();
 
-    assertThat(check.mayUsePeers(List.of(answer(CAT, ReapMark.NEW, true)), FOUR)).isTrue();
     assertThat(disk.requests()).isZero();
-    assertThat(disk.mark().stored()).isEqualTo(7);
-    assertThat(check.lacksData()).as("its new mark hides its age").isTrue();
+    assertThat(check.mayUsePeers(List.of(answer(CAT, OLD, false)), FOUR)).isFalse();
+    assertThat(disk.requests()).isOne();
+    assertThat(disk.needed()).containsExactly(0);
+    assertThat(disk.warnings()).isOne();
+  }
+
+  private static MemoryDisk ofFour() {
+    MemoryDisk disk = new MemoryDisk(OLD);
+    disk.place(ANN, BOB, CAT, DAN);
+    return disk;
+  }
+
+  @Test
+  void remembersUseUntilAllMembersHaveJudgedTheDisk() {
+    MemoryDisk disk = new MemoryDisk(new ReapMark(7, 7));
+    DiskCheck check = check(disk);
+    check.mayUsePeers(List.of(), RING);
+    assertThat(disk.isServing()).as("the round may have begun before the ring was read").isFalse();
+    check.mayUsePeers(List.of(), RING);
+    assertThat(disk.isServing()).isTrue();
+    assertThat(disk.isUsed()).isTrue();
+    check.mayUsePeers(List.of(current(BOB)), RING);
+    assertThat(disk.isUsed()).isTrue();
+    check.mayUsePeers(List.of(current(CAT)), RING);
+    assertThat(disk.isUsed()).isFalse();
+  }
+
+  @Test
+  void emptyMemberGetsDataOnlyWithItsAge() {
+    DiskCheck old = check(new MemoryDisk(OLD));
+    MemoryDisk empty = new MemoryDisk(ReapMark.NEW);
+    empty.place(BOB, CAT, ANN);
+    DiskCheck bob = new DiskCheck(BOB, empty);
+    var ofBob =
+        new PeerEndpoints(RingIdentity.NONE, 2, 3, Map.of(ANN, "", CAT, ""), Map.of(), true);
+
+    old.mayUsePeers(List.of(afterJoin(BOB, bob.mark())), RING);
+    bob.mayUsePeers(List.of(answer(ANN, OLD, false)), ofBob);
+    assertThat(old.withheld(RING)).containsExactly(BOB);
+    assertThat(bob.withheld(ofBob))
+        .as("it takes no mark from an earlier ring")
+        .containsExactly(ANN);
+
+    bob.mayUsePeers(List.of(afterJoin(ANN, OLD)), ofBob);
+    old.mayUsePeers(List.of(afterJoin(BOB, bob.mark())), AFTER_JOIN);
+    assertThat(old.withheld(AFTER_JOIN)).isEmpty();
+    assertThat(bob.withheld(ofBob)).isEmpty();
+
+    bob.mayUsePeers(List.of(afterJoin(CAT, new ReapMark(7, 7))), ofBob);
+    assertThat(empty.requests()).isOne();
+  }
+
+  @Test
+  void withholdsNothingWhenAllMembersHaveJudgedTheDisk() {
+    DiskCheck check = check(new MemoryDisk(new ReapMark(7, 7)));
+    check.mayUsePeers(List.of(answer(BOB, ReapMark.NEW, true), current(CAT)), RING);
+    assertThat(check.withheld(RING)).isEmpty();
+  }
+
+  @Test
+  void backupAndOlderSnapshotDoNotVouchForEachOther() {
+    MemoryDisk snapshot = new MemoryDisk(OLD);
+    DiskCheck backup = check(restored(7));
+    assertThat(backup.mayUsePeers(List.of(answer(BOB, OLD, false)), RING)).isFalse();
+    check(snapshot).mayUsePeers(List.of(answer(BOB, backup.mark(), true)), RING);
+    assertThat(snapshot.mark()).isEqualTo(OLD);
   }
 
   @Test
   void waitsWhenTheFirstMemberIsAnEquallyOldOneThatWaits() {
-    DiskCheck bob = new DiskCheck(BOB, new MemoryDisk(OLD));
+    DiskCheck bob = new DiskCheck(BOB, ofFour());
     bob.mayUsePeers(List.of(current(DAN)), FOUR);
     var answers = List.of(answer(BOB, bob.mark(), false));
     MemoryDisk empty = new MemoryDisk(ReapMark.NEW);
 
-    assertThat(check(new MemoryDisk(OLD)).mayUsePeers(answers, FOUR)).isFalse();
+    assertThat(check(ofFour()).mayUsePeers(answers, FOUR)).isFalse();
     check(empty).mayUsePeers(answers, FOUR);
     assertThat(empty.mark()).isEqualTo(ReapMark.NEW);
   }
@@ -170,55 +233,14 @@ class DiskCheckTest {
     assertThat(disk.requests()).isOne();
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void keepsWritesOfAnEarlierStartUnlessAllMembersAreCurrent(boolean isBobCurrent) {
-    MemoryDisk disk = new MemoryDisk(OLD);
-    disk.acknowledgeWrite();
-    check(disk).mayUsePeers(List.of(answer(BOB, OLD, false)), RING);
-    disk.restart();
-    DiskCheck check = check(disk);
-    assertThat(check.mayUsePeers(List.of(current(CAT)), RING)).isFalse();
-    assertThat(disk.requests()).isZero();
-
-    ProbeAnswer bob = isBobCurrent ? current(BOB) : answer(BOB, OLD, false);
-    assertThat(check.mayUsePeers(List.of(bob), RING)).isEqualTo(!isBobCurrent);
-    assertThat(disk.requests()).isEqualTo(isBobCurrent ? 1 : 0);
-  }
-
-  @Test
-  void forgetsWritesWhenAllMembersHaveJudgedTheDisk() {
-    MemoryDisk disk = new MemoryDisk(new ReapMark(7, 7));
-    DiskCheck check = check(disk);
-    disk.acknowledgeWrite();
-    check.mayUsePeers(List.of(current(BOB)), RING);
-    assertThat(disk.hasEarlierWrites()).isTrue();
-
-    check.mayUsePeers(List.of(current(CAT)), RING);
-    assertThat(disk.hasEarlierWrites()).isFalse();
-  }
-
-  @Test
-  void keepsDataAfterAcknowledgedWrites() {
-    MemoryDisk disk = new MemoryDisk(new ReapMark(4, 4));
-    DiskCheck check = check(disk);
-    assertThat(check.mayUsePeers(List.of(), RING)).isTrue();
-    assertThat(disk.isServing())
-        .as("the first round may have started before the ring was read")
-        .isFalse();
-    assertThat(check.mayUsePeers(List.of(), RING)).isTrue();
-    assertThat(disk.isServing()).isTrue();
-    disk.acknowledgeWrite();
-    assertThat(check.mayUsePeers(List.of(current(BOB)), RING)).isTrue();
-    assertThat(disk.setAsideReason()).isEmpty();
-  }
-
   @Test
   void setsDataAsideWhenTheFirstPeerAnswersLate() {
     MemoryDisk disk = new MemoryDisk(new ReapMark(4, 4));
     DiskCheck check = check(disk);
     for (int i = 0; i < 3; i++) assertThat(check.mayUsePeers(List.of(), RING)).isTrue();
     assertThat(check.mayUsePeers(List.of(current(BOB)), RING)).isFalse();
+    assertThat(disk.requests()).isOne();
+    assertThat(disk.isUsed()).isTrue();
   }
 
   /** The ring reaps deletes while the node is not a member. */
@@ -258,18 +280,6 @@ class DiskCheckTest {
     assertThat(disk.requests()).isOne();
   }
 
-  /** The empty member takes its mark from the newest one, so nothing shows the age of its data. */
-  @Test
-  void reportsOutdatedDataThatAnEmptyMemberCanHaveCopied() {
-    MemoryDisk disk = new MemoryDisk(OLD);
-    DiskCheck check = check(disk);
-    check.mayUsePeers(List.of(answer(BOB, ReapMark.NEW, true)), RING);
-
-    assertThat(check.mayUsePeers(List.of(current(CAT)), RING)).isFalse();
-    assertThat(disk.requests()).isOne();
-    assertThat(disk.warnings()).isOne();
-  }
-
   @Test
   void doesNotReportOutdatedDataThatGoesBeforeItMeetsAPeer() {
     MemoryDisk disk = new MemoryDisk(OLD);
@@ -282,7 +292,7 @@ class DiskCheckTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void restartsAndWaitsWhenSnapshotHasFirstMetAnEquallyOldOrEmptyMember(boolean isEmpty) {
-    MemoryDisk disk = new MemoryDisk(OLD);
+    MemoryDisk disk = ofFour();
     DiskCheck check = check(disk);
     var bob = List.of(answer(BOB, isEmpty ? ReapMark.NEW : OLD, isEmpty));
     assertThat(check.mayUsePeers(bob, FOUR)).isTrue();
@@ -290,7 +300,7 @@ class DiskCheckTest {
     for (int i = 0; i < 2; i++)
       assertThat(check.mayUsePeers(List.of(current(CAT)), FOUR)).isFalse();
     assertThat(disk.restarts()).isOne();
-    assertThat(disk.warnings()).isOne();
+    assertThat(disk.warnings()).isZero();
 
     DiskCheck next = check(disk);
     for (int i = 0; i < 3; i++) assertThat(next.mayUsePeers(List.of(), FOUR)).isFalse();
@@ -309,6 +319,7 @@ class DiskCheckTest {
 
     assertThat(check(disk).mayUsePeers(answers, RING)).isTrue();
     assertThat(disk.mark()).isEqualTo(new ReapMark(7, 7));
+    assertThat(check(disk).lacksData()).as("its new mark hides its age").isTrue();
   }
 
   @Test
@@ -348,6 +359,7 @@ class DiskCheckTest {
   @Test
   void outdatedDataWaitsUntilEachPartitionHasACurrentReplica() {
     MemoryDisk disk = new MemoryDisk(OLD);
+    disk.place(ANN, BOB, CAT, DAN, new NodeId("eve"));
     DiskCheck check = check(disk);
     for (int i = 0; i < 3; i++) check.mayUsePeers(List.of(), FIVE);
 
@@ -358,29 +370,6 @@ class DiskCheckTest {
 
     check.mayUsePeers(List.of(current(DAN)), FIVE);
     assertThat(disk.requests()).isOne();
-  }
-
-  @Test
-  void keepsAndReportsOutdatedDataThatCanBeTheLastOfAPartition() {
-    MemoryDisk disk = new MemoryDisk(OLD);
-    DiskCheck check = check(disk);
-    var answers = List.of(current(BOB), answer(CAT, OLD, false), answer(DAN, ReapMark.NEW, true));
-
-    assertThat(check.mayUsePeers(answers, FIVE)).isTrue();
-    assertThat(disk.isServing()).isTrue();
-    assertThat(disk.warnings()).isOne();
-  }
-
-  @Test
-  void keepsAndReportsOutdatedDataAfterAcknowledgedWrites() {
-    MemoryDisk disk = new MemoryDisk(OLD);
-    DiskCheck check = check(disk);
-    disk.acknowledgeWrite();
-    check.mayUsePeers(List.of(), RING);
-    assertThat(disk.hasEarlierWrites()).isTrue();
-
-    assertThat(check.mayUsePeers(List.of(current(BOB)), RING)).isTrue();
-    assertThat(disk.warnings()).isOne();
   }
 
   @Test

@@ -1,6 +1,10 @@
 package io.gramme.cluster.liveness;
 
+import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /** A disk in memory, whose state a test sets. */
 final class MemoryDisk implements OwnDisk {
@@ -10,8 +14,9 @@ final class MemoryDisk implements OwnDisk {
   private int requests;
   private boolean isServing;
   private boolean isParticipant = true;
-  private boolean hasAcknowledgedWrites;
-  private boolean hasEarlierWrites;
+  private boolean isUsed;
+  private List<List<NodeId>> primaries = List.of();
+  private Set<Integer> needed = Set.of();
   private boolean isCurrentByTime;
   private boolean isUnjudgedBackup;
   private int restarts;
@@ -19,11 +24,11 @@ final class MemoryDisk implements OwnDisk {
 
   MemoryDisk(ReapMark mark) {
     this.mark = mark;
+    place(new NodeId("ann"), new NodeId("bob"), new NodeId("cat"));
   }
 
   /** Begins the next start with this disk. */
   void restart() {
-    hasAcknowledgedWrites = false;
     isServing = false;
   }
 
@@ -49,8 +54,23 @@ final class MemoryDisk implements OwnDisk {
     isParticipant = now;
   }
 
-  void acknowledgeWrite() {
-    hasAcknowledgedWrites = true;
+  boolean isUsed() {
+    return isUsed;
+  }
+
+  /** Partition {@code i} has the member {@code i} and the two that follow it. */
+  void place(NodeId... members) {
+    primaries =
+        IntStream.range(0, members.length)
+            .mapToObj(
+                i ->
+                    IntStream.range(i, i + 3).mapToObj(at -> members[at % members.length]).toList())
+            .toList();
+  }
+
+  /** The partitions that stay when the data is set aside. */
+  Set<Integer> needed() {
+    return needed;
   }
 
   /** The reason to set the data aside; empty if there is none. */
@@ -105,23 +125,18 @@ final class MemoryDisk implements OwnDisk {
   }
 
   @Override
-  public int replicas() {
-    return 3;
+  public List<List<NodeId>> primaries() {
+    return primaries;
   }
 
   @Override
-  public boolean hasEarlierWrites() {
-    return hasEarlierWrites;
+  public void rememberUse() {
+    isUsed = true;
   }
 
   @Override
-  public void rememberWrites() {
-    hasEarlierWrites |= hasAcknowledgedWrites;
-  }
-
-  @Override
-  public void forgetWrites() {
-    hasEarlierWrites = false;
+  public void forgetUse() {
+    isUsed = false;
   }
 
   @Override
@@ -140,11 +155,6 @@ final class MemoryDisk implements OwnDisk {
   }
 
   @Override
-  public boolean hasAcknowledgedWrites() {
-    return hasAcknowledgedWrites;
-  }
-
-  @Override
   public void serve() {
     isServing = true;
   }
@@ -155,7 +165,8 @@ final class MemoryDisk implements OwnDisk {
   }
 
   @Override
-  public void setAside(String reason) {
+  public void setAside(String reason, long agreed, Set<Integer> needed) {
+    this.needed = needed;
     setAside = reason;
     requests++;
   }

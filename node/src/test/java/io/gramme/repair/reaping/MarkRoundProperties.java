@@ -25,7 +25,8 @@ class MarkRoundProperties {
     for (int i = random.nextInt(5); i >= 0; i--)
       marks.put(new NodeId("n" + i), new ReapMark(1 + random.nextInt(9), 0));
     List<ReapMark> before = List.copyOf(marks.values());
-    MarkRound round = MarkRound.begin(Set.copyOf(marks.keySet()));
+    long nowMillis = random.nextInt(15);
+    MarkRound round = MarkRound.begin(Set.copyOf(marks.keySet()), nowMillis);
     List<Request> open = new ArrayList<>();
     for (NodeId node : marks.keySet()) open.add(new Request(node, round.asked()));
     while (!round.isAgreed()) {
@@ -41,6 +42,7 @@ class MarkRoundProperties {
       for (ReapMark each : marks.values())
         assertThat(marks.values()).noneMatch(it -> it.isOlderThan(each.agreed()));
     }
+    assertThat(marks.values()).allMatch(it -> it.agreed() > nowMillis);
     for (ReapMark each : marks.values())
       assertThat(before).allMatch(it -> it.isOlderThan(each.agreed()));
   }

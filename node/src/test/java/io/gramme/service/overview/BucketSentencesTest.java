@@ -183,7 +183,12 @@ class BucketSentencesTest {
     assertThat(three.problem("keys_lost").severity()).isEqualTo(Severity.WARNING);
     assertThat(three.problem("keys_lost").effect()).contains("bucket cache (n_val 1)");
     assertThat(three.document().toString())
-        .contains("export --from-backup", "--add-missing", "--overwrite");
+        .contains(
+            "an older disk", "export --from-backup", "--overwrite", "keys that have returned");
+    three.reporting("bob", "had_empty_disk", true);
+    assertThat(three.problem("keys_lost").toString())
+        .contains("an empty disk", "--add-missing")
+        .doesNotContain("older", "have returned");
   }
 
   @Test

@@ -39,20 +39,28 @@ record LossFindings(ClusterState cluster, RingHealth ring) {
   /** The repair of the other keys ends without a trace of these. */
   private Problem lostKeys(MemberState member, List<String> buckets) {
     boolean areSingle = buckets.equals(ring.buckets().singleReplica());
+    boolean wasEmpty = member.report().hadEmptyDisk();
     return new Problem(
         Severity.WARNING,
         "keys_lost",
         List.of(member.id()),
         member.report().lostDataMillis(),
-        member.id() + " has returned with an empty or older disk.",
-        "Keys %s may be lost, in %s. An older disk also brings back their older values and deleted keys."
+        member.id() + " has returned with an " + (wasEmpty ? "empty" : "older") + " disk.",
+        "Keys %s may be lost, in %s.%s"
             .formatted(
                 areSingle ? "with one replica" : "whose replicas all lacked data at once",
-                Names.first(buckets)),
+                Names.first(buckets),
+                wasEmpty
+                    ? ""
+                    : " They can also have older values, and deleted keys can have returned."),
         "Write them again, or take them from a backup with export --from-backup and import"
             + " --add-missing. That also brings back the keys that were deleted since the backup. "
-            + "It leaves older values: import --verify lists the keys that differ, and --overwrite"
-            + " replaces them, also those written since the backup. "
+            + (wasEmpty
+                ? ""
+                : "It leaves older values: import --verify lists the keys that differ, and"
+                    + " --overwrite replaces them, also those written since the backup. Delete the"
+                    + " keys that have returned: an export of the bucket shows them beside one from"
+                    + " a newer backup. ")
             + end(LostDataFile.NAME, member)
             + " Show how to export:",
         cluster.commandLine().program() + " help export");
@@ -66,7 +74,7 @@ record LossFindings(ClusterState cluster, RingHealth ring) {
         member.report().keptOutdatedMillis(),
         member.id()
             + " has started from a backup or disk that is older than those of other members.",
-        "The ring can still have some of this data. Keys that were deleted since can have returned.",
+        "It has kept the partitions of which no member had current data. Keys that were deleted since can have returned.",
         "Delete them again, or restore all members from one run of backup --all. "
             + end(KeptData.OUTDATED, member)
             + " Show how to restore:",
