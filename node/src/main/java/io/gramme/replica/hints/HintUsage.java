@@ -1,6 +1,7 @@
 package io.gramme.replica.hints;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,6 +44,10 @@ final class HintUsage {
   private final AtomicLong total = new AtomicLong();
   private final AtomicLong bytes = new AtomicLong();
   private final AtomicLong delivered = new AtomicLong();
+
+  /** A hint whose removal has failed is sent again, and counts once. At most one entry per hint. */
+  private final Set<HintPosition> deliveredAndStored = new HashSet<>();
+
   private int uncertainHints;
   private boolean isCounted;
 
@@ -95,6 +100,7 @@ final class HintUsage {
     long added = Math.max(0, after - state.reserved());
     if (!budget.reserve(added)) return false;
     if (state.reserved() == 0 && after > 0) addHint(position.partition());
+    if (after > 0) deliveredAndStored.remove(position);
     bytes.addAndGet(added);
     writing.put(
         position,
@@ -120,6 +126,7 @@ final class HintUsage {
     budget.release(unused);
     bytes.addAndGet(-unused);
     writing.remove(position);
+    if (state.lastBytes() == 0) deliveredAndStored.remove(position);
     if (state.reserved() > 0 && state.lastBytes() == 0) removeHint(position.partition());
   }
 
@@ -171,8 +178,8 @@ final class HintUsage {
   }
 
   /** A replica has confirmed a hint, whose removal now begins. */
-  void onDelivered() {
-    delivered.incrementAndGet();
+  void onDelivered(HintPosition position) {
+    if (deliveredAndStored.add(position)) delivered.incrementAndGet();
   }
 
   long delivered() {

@@ -145,7 +145,7 @@ final class TargetHints {
   /** Removes a hint that a replica has confirmed. */
   void remove(HintPosition position) {
     if (usage.isBlocked() || !usage.begin(position, bytes(position, current(position)), 0)) return;
-    usage.onDelivered();
+    usage.onDelivered(position);
     delete(position, new UsageListener(position, true));
   }
 

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
@@ -108,6 +109,25 @@ class HintUsageProperties {
               .filter(position -> position.partition() == current)
               .count();
       assertThat(budget.hintsIn(partition)).isEqualTo(hints);
+    }
+  }
+
+  @Example
+  void countsDeliveryOnceAlthoughItsRemovalFails() {
+    HintUsage usage = new HintUsage(new HintBudget(LIMIT));
+    HintPosition position = new HintPosition(0, Key.of("b", "k"));
+    for (int write = 1; write <= 2; write++) {
+      usage.begin(position, 0, 10);
+      usage.end(position, true);
+      usage.begin(position, 10, 0);
+      usage.onDelivered(position);
+      usage.end(position, false);
+      usage.beginRewrite(position, 10);
+      usage.end(position, true);
+      usage.begin(position, 10, 0);
+      usage.onDelivered(position);
+      usage.end(position, true);
+      assertThat(usage.delivered()).isEqualTo(write);
     }
   }
 
