@@ -69,6 +69,13 @@ final class BackgroundView {
             "%s has %d partitions to repair with %s."
                 .formatted(member.id(), each.getValue().size(), each.getKey()));
     }
+    List<String> without =
+        members.stream()
+            .filter(it -> it.document().filter(status -> status.hints() == 0).isPresent())
+            .map(MemberResponse::id)
+            .toList();
+    if (!without.isEmpty() && members.stream().anyMatch(it -> it.failure().isPresent()))
+      notes.add(0, "No hints are kept at " + String.join(", ", without) + ".");
     return lines(table, notes, "No hints are kept.");
   }
 

@@ -27,6 +27,14 @@ class BackgroundViewTest {
   }
 
   @Test
+  void namesMembersWithoutHintsWhileAnotherIsDown() {
+    runner.nodes.respond("GET h1:8098/admin/hints", 200, "{\"hints\":0,\"targets\":{}}");
+    assertThat(runner.run("hints")).isEqualTo(3);
+    assertThat(runner.out().lines())
+        .containsExactly("No hints are kept at n1.", "n2: The node at h2:1 does not answer");
+  }
+
+  @Test
   void failsAndNamesFieldWhenResponseIsInvalid() {
     runner.nodes.respond("GET h1:8098/admin/hints", 200, "{\"hints\":\"many\"}");
     runner.nodes.respond("GET h2:1/admin/hints", 200, "{\"hints\":0}");
