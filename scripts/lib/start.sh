@@ -124,8 +124,8 @@ await_answer() {
   done
 }
 
-# Waits until a node is ready, and prints its reasons when they change: await_ready RUN_DIR SECONDS
-# Fails if the node ends, or after this time.
+# Waits until a node is ready, and prints its reasons when they change: await_ready RUN_DIR SECONDS [TEXT]
+# Fails if the node ends, or after this time. Returns 3 at once if a reason contains TEXT.
 await_ready() {
   local run=$1 until=$((SECONDS + $2)) address why='' now
   await_address "$run" "$2" || return 1
@@ -137,6 +137,7 @@ await_ready() {
       if is_ready "$address"; then return 0; fi
     elif [ "$now" != "$why" ]; then say "  $address: $now"; fi
     why=$now
+    if [[ -n ${3:-} && $now == *"$3"* ]]; then return 3; fi
     if ! node_pid "$run" >/dev/null; then
       explain_end "$run"
       return 1

@@ -115,4 +115,13 @@ record ManualTourOfRingTest(DocumentationRun run) {
     assertThat(outcomes.get(4).text()).contains("gramme_requests_total");
     assertThat(last(outcomes)).contains("Stopped.");
   }
+
+  @Test
+  @Order(8)
+  void startsAgainAlthoughFourthNodeHasLeft() {
+    assertThat(run.typed("scripts/dev-cluster start").text())
+        .contains("n4 runs outside the ring")
+        .containsPattern("(?s)(n[123] .* ready\\s+){3}");
+    run.typed("scripts/dev-cluster stop");
+  }
 }
