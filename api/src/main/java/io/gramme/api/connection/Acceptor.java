@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import jdk.net.ExtendedSocketOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +34,10 @@ public final class Acceptor<S extends ClientState> {
   private static final int BACKLOG = 1_024;
   private static final int FIRST_REQUEST_BYTES = 16 << 10;
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(500);
+
+  private static final int FIRST_PROBE_SECONDS = 120;
+  private static final int NEXT_PROBE_SECONDS = 60;
+  private static final int PROBES = 3;
 
   /** The connections above the limit that have given way, and are not closed yet. */
   private static final int MAX_CLOSING = 64;
@@ -177,8 +182,7 @@ public final class Acceptor<S extends ClientState> {
   private void add(SocketChannel channel) {
     try {
       channel.configureBlocking(false);
-      // Idle connections have no timeout, so only this detects a machine that is gone.
-      channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+      probeWhileIdle(channel);
       Client<S> client = new Client<>(channel, protocol.newState().get());
       if (places.tryAdd(client.requester(), 1) || displaceFor(client)) keep(client);
       else reject(channel);
@@ -186,6 +190,18 @@ public final class Acceptor<S extends ClientState> {
       // The client has closed the connection.
       Sockets.close(channel);
     }
+  }
+
+  /**
+   * Idle connections have no timeout, so only the probes of TCP detect a machine that is gone. They
+   * also keep a firewall from dropping the connection. Linux would begin after two hours.
+   */
+  private static void probeWhileIdle(SocketChannel channel) throws IOException {
+    channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+    if (!channel.supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPIDLE)) return;
+    channel.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, FIRST_PROBE_SECONDS);
+    channel.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, NEXT_PROBE_SECONDS);
+    channel.setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, PROBES);
   }
 
   /** Counts a client in place of a connection that gives way, if there is one. */
