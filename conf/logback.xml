@@ -5,7 +5,8 @@
     gramme.log.to        console (default) or file
     gramme.log.dir       directory of the file, default "logs"
     gramme.log.format    text (default), or json: one object per line
-  scripts/gramme logs to a file in its run directory. Files roll daily and at 50 MB; at most 14 days and 1 GB are kept.
+  scripts/gramme start logs to a file in its run directory by default.
+  Files roll daily and at 50 MB; at most 14 days and 1 GB are kept.
   The audit log has a file of its own, audit.log, with one JSON object per line; it is kept for a year, up to 1 GB.
 -->
 <configuration>

@@ -144,7 +144,7 @@ this too, if the distribution is writable.
                      join its ring; - reads the token from the standard input
   --join-file FILE   the same with a token in a file
   --alone            create a ring of this node alone, if it has none
-  --redis            open the Redis port, 6379 or that of -Dgramme.redis.port,
+  --redis            open the Redis port, that of gramme.redis.port or 6379,
                      and create its type
   --apply FILE       with --alone: then apply this set-up file
 [start run stop]

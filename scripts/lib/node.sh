@@ -6,6 +6,7 @@
 #   address   host:port of the HTTP server; the node writes it after it has checked its settings
 #   tls-dir   folder with its certificate, if it has one;  data-dir  its data directory; the node writes them
 #   tls-ca, tls-certificate, tls-key   the names of these files in that folder
+#   redis-port  the port for Redis clients, if it has one; the node writes it
 #   tokens    exists if the node keeps its ring key itself; the node writes it
 #   warning   warnings for the operator, one per line; the node writes it
 #   error     the reason why the node did not start, in one line; the node writes it, or run after a failed set-up
@@ -110,4 +111,4 @@ command_name() {
 node_address() { cat "$1/address" 2>/dev/null || true; }
 
 # Deletes what an earlier node wrote for the scripts: forget_node RUN_DIR
-forget_node() { rm -f "$1/address" "$1/error" "$1/warning" "$1"/tls-{dir,ca,certificate,key} "$1/tokens" "$1/data-dir" "$1/applying"; }
+forget_node() { rm -f "$1/address" "$1/error" "$1/warning" "$1"/tls-{dir,ca,certificate,key} "$1/tokens" "$1"/{data-dir,redis-port,applying}; }

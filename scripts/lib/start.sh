@@ -22,7 +22,7 @@ node_command() {
   # The node shows commands that work when an operator copies them.
   local launcher=("-Dgramme.launcher.program=$(command_name)" "-Dgramme.launcher.default-run=$(absolute "$(default_run)")")
   launcher+=("-Dgramme.launcher.host-name=$HOSTNAME")
-  NODE_COMMAND=(${policy[@]+"${policy[@]}"} "$JAVA" "${JVM_FLAGS[@]}" "${logging[@]}" "-Dconfig.file=$config" "${launcher[@]}" "$@" \
+  NODE_COMMAND=(${policy[@]+"${policy[@]}"} "$JAVA" "${logging[@]}" "${JVM_FLAGS[@]}" "-Dconfig.file=$config" "${launcher[@]}" "$@" \
     -cp "$DIST/lib/*" "$MAIN_CLASS")
 }
 
@@ -33,7 +33,9 @@ launch() {
   # Logback cannot escape a percent sign in the name of a log. The node runs in $ROOT, so a relative path avoids one there.
   local logs=${run#"$ROOT"/}
   case $logs in *%*) die "Logback cannot write to $run, because the path contains a percent sign. Use another run directory." 2 ;; esac
-  node_command "$config" -Dgramme.log.to=file "-Dgramme.log.dir=$logs" "-Dgramme.run-dir=$run" "$@"
+  # These are defaults. They precede the options of the operator, and the node prefers its configuration file.
+  JVM_FLAGS=(-Dgramme.log.to=file "-Dgramme.log.dir=$logs" "-Dgramme.launcher.log-dir=$logs" "${JVM_FLAGS[@]}")
+  node_command "$config" "-Dgramme.run-dir=$run" "$@"
   forget_node "$run"
   use_utf8
   # Logs may contain keys.

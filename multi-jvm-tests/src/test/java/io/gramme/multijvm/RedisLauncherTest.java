@@ -70,6 +70,17 @@ final class RedisLauncherTest {
   }
 
   @Test
+  void prefersTheSettingsToTheDefaultsOfItsOptions() throws Exception {
+    Files.writeString(
+        INSTALLED.resolve("own.conf"),
+        Files.readString(INSTALLED.resolve("conf/application.conf"))
+            + "\ngramme { redis.port = %d, log.dir = run/elsewhere }".formatted(PORT));
+    assertThat(done(START + " --wait 200 --conf own.conf")).contains("Redis clients: port " + PORT);
+    assertThat(INSTALLED.resolve("run/elsewhere/gramme.log")).content().contains(" on Java ");
+    assertThat(INSTALLED.resolve("run/gramme.log")).content().contains("run/elsewhere");
+  }
+
+  @Test
   void createsTypeOfNodeInForeground() throws Exception {
     done("scripts/gramme run --alone --redis" + OPTIONS + " >foreground.log 2>&1 &");
     Waiting.that("the port stores a key").until(() -> TOOLS.cli("set", "a", "b").equals("OK"));
@@ -127,8 +138,8 @@ final class RedisLauncherTest {
         "#!/bin/sh\ncase \"$*\" in *-Dconfig.file=*) echo \"$@\" ;; *) exec '%s' \"$@\" ;; esac\n"
             .formatted(java));
     String run = "chmod +x recorder/bin/java && JAVA_HOME=$PWD/recorder scripts/gramme run";
-    assertThat(done(run + " --redis")).contains(" -Dgramme.redis.port=6379 ");
-    assertThat(done(run)).doesNotContain("gramme.redis.port");
+    assertThat(done(run + " --redis")).contains(" -Dgramme.launcher.redis-port=6379 ");
+    assertThat(done(run)).doesNotContain("redis.port", "redis-port");
   }
 
   private static String done(String line) throws Exception {

@@ -36,8 +36,10 @@ record PortBlock(ConfigReader reader) {
       PbSettings pb = PbSettings.from(reader.config());
       if (pb.isPortRequired()) add(ranges, "pb.port", pb.host(), 1);
     }
-    if (reader.has("redis.port"))
-      add(ranges, "redis.port", RedisSettings.from(reader.config()).host(), 1);
+    if (reader.has("redis.port")) {
+      RedisSettings redis = RedisSettings.from(reader.config());
+      if (redis.isOpen()) ranges.add(new Range("redis.port", redis.host(), redis.port(), 1));
+    }
     if (!new MemberConfigReader(reader).findsArteryHost())
       add(ranges, "artery.base-port", reader.host("artery.host"), NodeSettings.PORTS_PER_NODE);
     for (int i = 0; i < ranges.size(); i++)

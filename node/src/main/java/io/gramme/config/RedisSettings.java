@@ -21,16 +21,18 @@ public record RedisSettings(Host host, int port, int maxConnections, Order order
   }
 
   /**
-   * Reads the settings. The default host is that of the HTTP port for clients.
+   * Reads the settings. The default host is that of the HTTP port for clients. The port of the
+   * option {@code --redis} applies only if the settings have none.
    *
    * @param root the whole configuration
    * @throws SettingRefusedException if a setting is invalid; the message names it
    */
   public static RedisSettings from(Config root) {
     ConfigReader gramme = new ConfigReader(root, "gramme");
+    int port = gramme.within("redis.port", 0, ConfigReader.MAX_PORT);
     return new RedisSettings(
         gramme.host(gramme.text("redis.host").isEmpty() ? "http.host" : "redis.host"),
-        gramme.within("redis.port", 0, ConfigReader.MAX_PORT),
+        port > 0 ? port : gramme.within("launcher.redis-port", 0, ConfigReader.MAX_PORT),
         gramme.positive("redis.max-connections"),
         gramme.choice("redis.order", Order.class));
   }

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.util.ContextInitializer;
 import ch.qos.logback.core.joran.spi.JoranException;
 import ch.qos.logback.core.status.Status;
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.gramme.config.ConfigReader;
 import io.gramme.config.SettingRefusedException;
 import io.gramme.config.TextFile;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +46,21 @@ public record LogSettings(LoggerContext context, ConfigReader log) {
   private enum Format {
     TEXT,
     JSON
+  }
+
+  /**
+   * Removes the launcher's defaults from the system properties, where they would override the
+   * configuration file. Logback has read them, and so logs why that file is invalid.
+   */
+  static void withdrawDefaults() {
+    launcherDefaults()
+        .forEach((path, text) -> System.getProperties().remove("gramme.log." + path, text));
+    ConfigFactory.invalidateCaches();
+  }
+
+  private static Map<String, String> launcherDefaults() {
+    String folder = System.getProperty("gramme.launcher.log-dir", "");
+    return folder.isEmpty() ? Map.of() : Map.of("to", "file", "dir", folder);
   }
 
   /**
@@ -88,6 +105,8 @@ public record LogSettings(LoggerContext context, ConfigReader log) {
   private void apply() {
     boolean isNew = false;
     for (String each : NAMES) isNew |= passOn(each);
+    for (Map.Entry<String, String> each : launcherDefaults().entrySet())
+      isNew |= replacesDefault(each.getKey(), each.getValue());
     if (isNew) restart();
     if (writesNothing()) {
       String reason = reason();
@@ -116,6 +135,16 @@ public record LogSettings(LoggerContext context, ConfigReader log) {
     String text = log.text(path);
     if (text.isEmpty() || !current(path).isEmpty()) return false;
     System.setProperty(log.full(path), text);
+    return true;
+  }
+
+  /** The launcher names the default file in its messages, so that file names the setting. */
+  private boolean replacesDefault(String path, String text) {
+    if (current(path).isEmpty()) System.setProperty(log.full(path), text);
+    if (current(path).equals(text)) return false;
+    context
+        .getLogger(LogSettings.class)
+        .info("The log follows {} = {}", log.full(path), current(path));
     return true;
   }
 

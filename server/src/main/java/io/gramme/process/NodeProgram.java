@@ -83,6 +83,7 @@ public final class NodeProgram {
         .addShutdownHook(new Thread(() -> awaitEnd(ended, List.of(out, err)), "gramme-stop"));
     int exitCode = 1;
     try {
+      LogSettings.withdrawDefaults();
       Config config = Configuration.loadChecked();
       LogSettings.apply(config);
       LOG.info("Gramme {} on Java {}", BuildVersion.OURS, Runtime.version());
@@ -172,6 +173,8 @@ public final class NodeProgram {
       Optional<Certificates> certificates) {
     RunDirectory folder = RunDirectory.ofThisProcess();
     folder.writeFolders(settings.dataDirectory(), certificates.map(Certificates::paths));
+    RedisSettings redis = RedisSettings.from(config);
+    if (redis.isOpen()) folder.writeRedisPort(redis.port());
     certificates
         .flatMap(Certificates::signer)
         .filter(it -> !it.isSupplied())

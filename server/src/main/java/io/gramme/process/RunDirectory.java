@@ -52,6 +52,11 @@ record RunDirectory(Optional<Path> folder) {
         });
   }
 
+  /** Writes the port for Redis clients. */
+  void writeRedisPort(int port) {
+    write("redis-port", Integer.toString(port));
+  }
+
   /** Writes that the node keeps its own ring key, so that its start may have to print a token. */
   void writeUsesTokens(boolean isNewKey) {
     write("tokens", isNewKey ? "new" : "stored");
