@@ -6,6 +6,7 @@ import io.gramme.core.model.Blob;
 import io.gramme.core.model.Lifetime;
 import io.gramme.core.patch.ChangeTime;
 import io.gramme.redis.change.Task;
+import io.gramme.redis.command.Draft;
 import io.gramme.redis.command.KeyContext;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.script.Eval;
@@ -39,8 +40,16 @@ class RedisScriptProperties {
     Random random = new Random(seed);
     StringBuilder script = new StringBuilder(valid(random));
     for (int i = random.nextInt(3); i >= 0; i--) damage(script, random);
-    Eval.Run first = run(script.toString());
-    assertThat(run(script.toString())).isEqualTo(first);
+    assertThat(resultOf(run(script.toString()))).isEqualTo(resultOf(run(script.toString())));
+  }
+
+  private static List<Object> resultOf(Eval.Run run) {
+    return List.of(
+        run.step().value().map(Draft::toValue),
+        run.step().reply(),
+        run.workBytes(),
+        run.callNeeds(),
+        run.refused());
   }
 
   private static Eval.Run run(String script) {

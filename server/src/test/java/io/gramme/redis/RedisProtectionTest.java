@@ -375,14 +375,14 @@ class RedisProtectionTest {
     CompletableFuture<Void> release = server.hold("hot", new AtomicInteger());
     String[] increments = Collections.nCopies(64, "INCR hot").toArray(String[]::new);
     List<RedisConnection> pool =
-        Stream.generate(() -> server.connect().send(increments)).limit(17).toList();
+        Stream.generate(() -> server.connect().send(increments)).limit(33).toList();
     RequestsInFlight inFlight = server.http.shared.inFlight();
-    await().during(Duration.ofMillis(300)).until(() -> inFlight.count() == 1_025);
+    await().during(Duration.ofMillis(300)).until(() -> inFlight.count() == 2_049);
     try (RedisConnection other = new RedisConnection(server.port(), "127.0.0.2")) {
       other.send("INCR hot");
-      await().until(() -> inFlight.count() == 1_026);
+      await().until(() -> inFlight.count() == 2_050);
       release.complete(null);
-      assertThat(other.receive()).isEqualTo(":1026");
+      assertThat(other.receive()).isEqualTo(":2050");
       assertThat(
               pool.stream()
                   .flatMap(it -> it.receive(64).stream())
@@ -391,6 +391,29 @@ class RedisProtectionTest {
     } finally {
       pool.forEach(RedisConnection::close);
     }
+  }
+
+  /** Each batch writes the whole hash. */
+  @Test
+  void joinsTheFieldsOfPipelinesInFewBatchesAndRejectsNone() {
+    CompletableFuture<Void> release = server.hold("filled", new AtomicInteger());
+    RequestsInFlight inFlight = server.http.shared.inFlight();
+    redis.send(fields("a", 1_000));
+    await().until(() -> inFlight.count() == 1_000);
+    try (RedisConnection second = server.connect().send(fields("b", 1_000));
+        RedisConnection third = server.connect().send(fields("c", 1_000))) {
+      await().until(() -> inFlight.count() > 1_100);
+      release.complete(null);
+      for (RedisConnection each : List.of(redis, second, third))
+        assertThat(each.receive(1_000)).containsOnly(":1");
+    }
+    assertThat(redis.call("HLEN filled")).isEqualTo(":3000");
+  }
+
+  private static String[] fields(String prefix, int count) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> "HSET filled " + prefix + i + " v")
+        .toArray(String[]::new);
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.Value;
 import io.gramme.core.patch.ChangeTime;
 import io.gramme.platform.stats.RefusedCommands.Reason;
+import io.gramme.redis.command.Draft;
 import io.gramme.redis.command.KeyCommand;
 import io.gramme.redis.command.KeyCommands;
 import io.gramme.redis.command.KeyContext;
@@ -48,7 +49,7 @@ public record Batch(Blob key, Lifetime lifetime, int maxValueBytes, List<Task> t
       Reply.refused(
           Reason.LIMIT, "a reply has at most " + MAX_REPLY_BYTES + " bytes; read less at a time");
 
-  /** The sum of the sizes of the values that the commands of one task find. */
+  /** The sum of the {@link KeyCommands#workBytes} of one task, and the work of its scripts. */
   private static final long MAX_TASK_WORK_BYTES = 64 << 20;
 
   /** The work after which a batch begins no further task, because it runs in an actor. */
@@ -59,14 +60,14 @@ public record Batch(Blob key, Lifetime lifetime, int maxValueBytes, List<Task> t
           Reason.LIMIT,
           "the commands of a transaction read at most "
               + MAX_TASK_WORK_BYTES
-              + " bytes of one key, each its whole value; send fewer");
+              + " bytes of one key; send fewer scripts, or fewer commands that read its whole value");
 
   private static final int FORMAT = 1;
 
   /** The value after the tasks that have run, and the result of each. */
   public record Applied(Optional<Value> value, List<Task.Result> results) {}
 
-  private record Run(Optional<Value> value, Task.Result result, long workBytes, long replyBytes) {}
+  private record Run(Optional<Draft> value, Task.Result result, long workBytes, long replyBytes) {}
 
   /** Whether a task may change the key. */
   public boolean canWrite() {
@@ -85,7 +86,7 @@ public record Batch(Blob key, Lifetime lifetime, int maxValueBytes, List<Task> t
             ? now.withMillis(end.millis() - 1)
             : now;
 
-    Optional<Value> value = found.map(it -> Hold.at(it, now));
+    Optional<Draft> value = found.map(it -> Draft.of(Hold.at(it, now)));
     long maxReplyBytes = tasks.size() > 1 && canWrite() ? SHARED_BYTES : MAX_REPLY_BYTES;
     List<Task.Result> results = new ArrayList<>();
     long workBytes = 0;
@@ -94,26 +95,26 @@ public record Batch(Blob key, Lifetime lifetime, int maxValueBytes, List<Task> t
       if (Hold.delays(task, value)) break;
       var context = new KeyContext(key, time, task.permissions(), lifetime, maxValueBytes);
       Run run = run(task, value, context);
-      workBytes += run.workBytes();
+      workBytes += Math.max(run.workBytes(), run.replyBytes());
       replyBytes += run.replyBytes();
       if (replyBytes > maxReplyBytes && !results.isEmpty()) break;
       value = run.value();
       results.add(run.result());
       if (workBytes >= SHARED_WORK_BYTES || replyBytes >= maxReplyBytes) break;
     }
-    return new Applied(value, results);
+    return new Applied(value.map(Draft::toValue), results);
   }
 
   /** A task above a limit changes nothing. */
-  private static Run run(Task task, Optional<Value> before, KeyContext context) {
-    Optional<Value> value = before;
+  private static Run run(Task task, Optional<Draft> before, KeyContext context) {
+    Optional<Draft> value = before;
     List<Reply> replies = new ArrayList<>(task.commands().size());
     Set<Permission> callNeeds = EnumSet.noneOf(Permission.class);
     Set<RefusedCommand> refused = new LinkedHashSet<>();
     long workBytes = 0;
     long replyBytes = 0;
     for (Command command : task.commands()) {
-      workBytes += value.map(it -> it.data().size()).orElse(0);
+      workBytes += KeyCommands.workBytes(command, value);
       if (workBytes > MAX_TASK_WORK_BYTES) return failed(before, TOO_MUCH_WORK, callNeeds);
       KeyCommand.Step step;
       if (Eval.is(command)) {
@@ -134,7 +135,7 @@ public record Batch(Blob key, Lifetime lifetime, int maxValueBytes, List<Task> t
         value, new Task.Result(replies, callNeeds, List.copyOf(refused)), workBytes, replyBytes);
   }
 
-  private static Run failed(Optional<Value> before, Reply error, Set<Permission> callNeeds) {
+  private static Run failed(Optional<Draft> before, Reply error, Set<Permission> callNeeds) {
     var refused = List.of(new RefusedCommand(Reason.LIMIT, "exec"));
     return new Run(
         before, new Task.Result(List.of(counted(error)), callNeeds, refused), SHARED_WORK_BYTES, 0);

@@ -2,6 +2,7 @@ package io.gramme.redis.change;
 
 import io.gramme.core.model.Value;
 import io.gramme.core.patch.ChangeTime;
+import io.gramme.redis.command.Draft;
 import io.gramme.redis.command.KeyCommand;
 import io.gramme.redis.command.ValueTag;
 import io.gramme.redis.resp.Command;
@@ -25,9 +26,11 @@ public final class Hold {
 
   private Hold() {}
 
-  static KeyCommand.Step begin(Optional<Value> value, ChangeTime time) {
+  static KeyCommand.Step begin(Optional<Draft> value, ChangeTime time) {
+    long endMillis = time.nowMillis() + MILLIS;
     return new KeyCommand.Step(
-        value.map(it -> ValueTag.HELD_UNTIL.set(it, time.nowMillis() + MILLIS)), Reply.Status.OK);
+        value.map(it -> it.withHead(head -> ValueTag.HELD_UNTIL.set(head, endMillis))),
+        Reply.Status.OK);
   }
 
   /** The value without a hold that has ended, or that a wrong clock has set. */
@@ -36,7 +39,7 @@ public final class Hold {
     return leftMillis > 0 && leftMillis <= 2 * MILLIS ? value : ValueTag.HELD_UNTIL.set(value, 0);
   }
 
-  static boolean delays(Task task, Optional<Value> value) {
-    return value.isPresent() && ValueTag.HELD_UNTIL.in(value.get()) > 0 && task.canWrite();
+  static boolean delays(Task task, Optional<Draft> value) {
+    return value.isPresent() && ValueTag.HELD_UNTIL.in(value.get().head()) > 0 && task.canWrite();
   }
 }

@@ -1,145 +1,161 @@
 package io.gramme.redis.command;
 
-import io.gramme.core.codec.ByteWriter;
+import com.google.common.collect.Lists;
+import com.google.common.primitives.ImmutableIntArray;
 import io.gramme.core.model.Blob;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
- * The bytes of a hash or a set: the byte 1, then each name, in a hash followed by its value. Each
- * of these has its length before it, as {@link ByteWriter#writeBlob} writes it. The names ascend as
- * unsigned bytes. A lookup or a change reads the bytes once, and creates no object for the others.
+ * A hash or a set. Its bytes are the byte 1, and then each {@link Entry}. The names ascend as
+ * unsigned bytes. A lookup or a change takes logarithmic time, and an entry that none has touched
+ * is only an offset. Not thread-safe.
  *
  * <p>A sorted set is a hash whose values are scores: eight bytes of IEEE 754, the highest first.
  */
-record Entries(ValueType type, Blob data) {
+final class Entries implements Content {
 
   private static final byte FORMAT = 1;
 
+  private final ValueType type;
+  private final Rope<Entry> byName;
+  private final int bytes;
+
+  /** The bytes, until the first change. */
+  private final Optional<Blob> stored;
+
+  /** The first range of a sorted set creates it, and all later changes maintain it. */
+  private Optional<Rope<ScoredMember>> byScore = Optional.empty();
+
+  private Entries(ValueType type, Rope<Entry> byName, int bytes, Optional<Blob> stored) {
+    this.type = type;
+    this.byName = byName;
+    this.bytes = bytes;
+    this.stored = stored;
+  }
+
   static Entries empty(ValueType type) {
-    return new Entries(type, Blob.wrap(new byte[] {FORMAT}));
+    return new Entries(type, Rope.of(List.of()), 1, Optional.empty());
+  }
+
+  /** Empty unless the bytes have the format, and at least one entry. */
+  static Optional<Entries> parse(ValueType type, Blob data) {
+    byte[] bytes = data.bytes();
+    if (bytes.length < 2 || bytes[0] != FORMAT) return Optional.empty();
+    ImmutableIntArray.Builder offsets = ImmutableIntArray.builder();
+    Entry earlier = new Entry(type, bytes);
+    Entry later = new Entry(type, bytes);
+    for (int offset = 1; offset < bytes.length; offset += earlier.bytes()) {
+      if (!later.moveTo(offset)
+          || (offset > 1 && !earlier.precedes(later))
+          || (type == ValueType.ZSET && Double.isNaN(later.score()))) return Optional.empty();
+      offsets.add(offset);
+      Entry free = earlier;
+      earlier = later;
+      later = free;
+    }
+    List<Entry> all = Lists.transform(offsets.build().asList(), it -> Entry.at(type, bytes, it));
+    return Optional.of(new Entries(type, Rope.of(all), bytes.length, Optional.of(data)));
+  }
+
+  @Override
+  public ValueType type() {
+    return type;
+  }
+
+  @Override
+  public int bytes() {
+    return bytes;
+  }
+
+  @Override
+  public Blob data() {
+    if (stored.isPresent()) return stored.get();
+    ByteBuffer out = ByteBuffer.allocate(bytes).put(FORMAT);
+    byName.forEachRun(run -> run.get(0).copyThrough(run.get(run.size() - 1), out));
+    return Blob.wrap(out.array());
   }
 
   boolean isEmpty() {
-    return data.size() == 1;
-  }
-
-  /** Whether the bytes have the format, and at least one entry. */
-  boolean isWellFormed() {
-    byte[] bytes = data.bytes();
-    if (bytes.length < 2 || bytes[0] != FORMAT) return false;
-    Cursor at = new Cursor();
-    int from = -1;
-    int to = -1;
-    while (at.next()) {
-      if (from >= 0 && Arrays.compareUnsigned(bytes, from, to, bytes, at.name, at.nameEnd) >= 0)
-        return false;
-      if (type == ValueType.ZSET && !at.hasScore()) return false;
-      from = at.name;
-      to = at.nameEnd;
-    }
-    return at.start == bytes.length;
+    return byName.isEmpty();
   }
 
   int count() {
-    int count = 0;
-    for (Cursor at = new Cursor(); at.next(); ) count++;
-    return count;
+    return byName.size();
   }
 
-  /** Passes each name and its value, which is empty in a set. */
-  void forEach(BiConsumer<Blob, Blob> action) {
-    for (Cursor at = new Cursor(); at.next(); )
-      action.accept(slice(at.name, at.nameEnd), slice(at.value, at.end));
+  void forEach(Consumer<Entry> action) {
+    byName.forEachRun(run -> run.forEach(action));
   }
 
-  Optional<Blob> get(Blob name) {
-    return Optional.ofNullable(get(List.of(name)).get(name));
+  Optional<Entry> get(Blob name) {
+    return at(indexOf(name), name);
   }
 
-  /** The values of those names that exist. */
-  Map<Blob, Blob> get(List<Blob> names) {
-    Map<Blob, Blob> found = new TreeMap<>();
-    Cursor at = new Cursor();
-    boolean hasEntry = at.next();
-    for (Blob name : new TreeSet<>(names)) {
-      while (hasEntry && at.compareTo(name) < 0) hasEntry = at.next();
-      if (hasEntry && at.compareTo(name) == 0) found.put(name, slice(at.value, at.end));
+  /** The members of a sorted set, in ascending order. */
+  Rope<ScoredMember> byScore() {
+    if (byScore.isEmpty()) {
+      List<ScoredMember> all = new ArrayList<>(count());
+      forEach(each -> all.add(ScoredMember.of(each)));
+      // The sort is stable, so equal scores keep the order of their names.
+      all.sort(Comparator.comparingDouble(ScoredMember::score));
+      byScore = Optional.of(Rope.of(all));
     }
-    return found;
+    return byScore.get();
   }
 
-  /** The entries after changes. A name without a value is removed. */
-  Entries with(SortedMap<Blob, Optional<Blob>> changes) {
-    ByteWriter out = ByteWriter.growing(data.size() + 64);
-    Cursor at = new Cursor();
-    boolean hasEntry = at.next();
-    int copied = 0;
-    for (Map.Entry<Blob, Optional<Blob>> change : changes.entrySet()) {
-      while (hasEntry && at.compareTo(change.getKey()) < 0) hasEntry = at.next();
-      out.writeRaw(slice(copied, at.start).bytes());
-      if (hasEntry && at.compareTo(change.getKey()) == 0) hasEntry = at.next();
-      copied = at.start;
-      if (change.getValue().isEmpty()) continue;
-      out.writeBlob(change.getKey());
-      if (type != ValueType.SET) out.writeBlob(change.getValue().get());
-    }
-    out.writeRaw(slice(copied, data.size()).bytes());
-    return new Entries(type, Blob.wrap(out.toByteArray()));
+  /** A copy with a new or changed entry. A set ignores the value. */
+  Entries with(Blob name, Blob value) {
+    return replaced(name, List.of(Entry.of(type, name, value)));
   }
 
-  private Blob slice(int from, int to) {
-    return Blob.wrap(Arrays.copyOfRange(data.bytes(), from, to));
+  Entries without(Blob name) {
+    return replaced(name, List.of());
   }
 
-  /** The offsets of one entry. After the last one, {@code start} is the end of the bytes. */
-  private final class Cursor {
+  private Entries replaced(Blob name, List<Entry> added) {
+    int index = indexOf(name);
+    List<Entry> removed = at(index, name).map(List::of).orElse(List.of());
+    Entries next =
+        new Entries(
+            type,
+            byName.spliced(index, index + removed.size(), added),
+            bytes - bytesOf(removed) + bytesOf(added),
+            Optional.empty());
+    next.byScore = byScore.map(it -> reordered(it, removed, added));
+    return next;
+  }
 
-    private static final int MAX_LENGTH_BITS = 28;
-
-    private final byte[] bytes = data.bytes();
-    private int start;
-    private int name;
-    private int nameEnd;
-    private int value;
-    private int end = 1;
-
-    /** Returns false at the end, and at an entry that is cut off. */
-    boolean next() {
-      start = end;
-      if (!readPart()) return false;
-      name = value;
-      nameEnd = end;
-      value = end;
-      return type == ValueType.SET || readPart();
+  private static Rope<ScoredMember> reordered(
+      Rope<ScoredMember> before, List<Entry> removed, List<Entry> added) {
+    Rope<ScoredMember> order = before;
+    for (Entry each : removed) {
+      int rank = order.countWhile(ScoredMember.of(each)::follows);
+      order = order.spliced(rank, rank + 1, List.of());
     }
-
-    private boolean readPart() {
-      int length = 0;
-      for (int shift = 0; shift < MAX_LENGTH_BITS && end < bytes.length; shift += 7) {
-        byte next = bytes[end++];
-        length |= (next & 0x7F) << shift;
-        if (next < 0) continue;
-        value = end;
-        end += length;
-        return end <= bytes.length;
-      }
-      return false;
+    for (Entry each : added) {
+      ScoredMember member = ScoredMember.of(each);
+      int rank = order.countWhile(member::follows);
+      order = order.spliced(rank, rank, List.of(member));
     }
+    return order;
+  }
 
-    boolean hasScore() {
-      return end - value == Double.BYTES && !Double.isNaN(ByteBuffer.wrap(bytes).getDouble(value));
-    }
+  private static int bytesOf(List<Entry> atMostOne) {
+    return atMostOne.isEmpty() ? 0 : atMostOne.get(0).bytes();
+  }
 
-    int compareTo(Blob other) {
-      return Arrays.compareUnsigned(bytes, name, nameEnd, other.bytes(), 0, other.size());
-    }
+  private int indexOf(Blob name) {
+    return byName.countWhile(it -> it.compareName(name) < 0);
+  }
+
+  private Optional<Entry> at(int index, Blob name) {
+    return index == count()
+        ? Optional.empty()
+        : Optional.of(byName.get(index)).filter(it -> it.compareName(name) == 0);
   }
 }

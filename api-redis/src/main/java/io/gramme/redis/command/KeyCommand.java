@@ -1,6 +1,5 @@
 package io.gramme.redis.command;
 
-import io.gramme.core.model.Value;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.Reply;
 import java.util.Optional;
@@ -14,12 +13,12 @@ public interface KeyCommand {
    *
    * @param value the value afterwards; after a {@link Reply.Failure}, the value before
    */
-  record Step(Optional<Value> value, Reply reply) {}
+  record Step(Optional<Draft> value, Reply reply) {}
 
   /**
    * Runs a command.
    *
    * @param value the value of the key; empty if it has none, or if that has expired
    */
-  Step apply(Command command, Optional<Value> value, KeyContext context);
+  Step apply(Command command, Optional<Draft> value, KeyContext context);
 }

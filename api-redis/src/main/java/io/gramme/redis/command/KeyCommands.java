@@ -10,7 +10,6 @@ import static io.gramme.redis.command.ValueType.ZSET;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import io.gramme.cluster.access.Permission;
-import io.gramme.core.model.Value;
 import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.command.KeyCommand.Step;
 import io.gramme.redis.resp.Command;
@@ -42,6 +41,18 @@ public final class KeyCommands {
   private static final Set<String> TAKING = Set.of("setnx", "hsetnx", "getset");
   private static final Set<String> RELEASING =
       Set.of("del", "unlink", "getdel", "hdel", "srem", "zrem");
+
+  private static final Set<String> WHOLE =
+      Set.of(
+          ("get mget set getset getdel getex incr decr incrby decrby hgetall hkeys hvals hscan"
+                  + " smembers sscan")
+              .split(" "));
+
+  private static final Set<String> PIECEWISE =
+      Set.of(
+          ("hset hmset hsetnx hdel hincrby hexists hlen sadd srem sismember scard zadd zrem zscore"
+                  + " zcard zcount zremrangebyscore zremrangebyrank append strlen")
+              .split(" "));
 
   private static final Map<String, Row> ROWS = new HashMap<>();
 
@@ -92,8 +103,8 @@ public final class KeyCommands {
     add("hdel", -3, WRITES, (it, key) -> EntryCommands.remove(it.from(2), key, HASH));
     add("hexists", 3, READS, (it, key) -> EntryCommands.contains(it, key, HASH));
     add("hlen", 2, READS, (it, key) -> EntryCommands.count(key, HASH));
-    add("hkeys", 2, READS, (it, key) -> EntryCommands.parts(key, (name, value) -> name));
-    add("hvals", 2, READS, (it, key) -> EntryCommands.parts(key, (name, value) -> value));
+    add("hkeys", 2, READS, (it, key) -> EntryCommands.parts(key, Entry::name));
+    add("hvals", 2, READS, (it, key) -> EntryCommands.parts(key, Entry::value));
     add("hincrby", 4, BOTH, EntryCommands::incrementField);
     add("hscan", -3, READS, (it, key) -> EntryCommands.scan(it, key, HASH));
     add("sadd", -3, WRITES, EntryCommands::addMembers);
@@ -117,7 +128,8 @@ public final class KeyCommands {
         "zremrangebyrank",
         4,
         WRITES,
-        (it, key) -> SortedSetCommands.remove(MemberRange.byRank(it.word(2), it.word(3)), key));
+        (it, key) ->
+            SortedSetCommands.remove(MemberRange.byRank(it.word(2), it.word(3), false), key));
     for (String name : List.of("zrange", "zrevrange", "zrangebyscore"))
       add(name, -4, READS, SortedSetCommands::range);
   }
@@ -162,6 +174,20 @@ public final class KeyCommands {
     return !has(command.name()) || !needs(command).equals(READS);
   }
 
+  /**
+   * The bytes that a command reads beside its words and its reply. Most read only the entries that
+   * they name.
+   */
+  public static long workBytes(Command command, Optional<Draft> value) {
+    boolean readsAll = WHOLE.contains(command.name()) && needs(command).contains(GET);
+    return readsAll ? value.map(Draft::bytes).orElse(0) : 0;
+  }
+
+  /** Whether a command uses a part of a value that can be large, and has a small reply. */
+  public static boolean isPiecewise(Command command) {
+    return PIECEWISE.contains(command.name());
+  }
+
   /** Whether clients take locks with a command of the table. */
   public static boolean canTakeLock(Command command) {
     String name = command.name();
@@ -195,7 +221,7 @@ public final class KeyCommands {
         words -> new Command(Stream.concat(Stream.of(command.word(0)), words.stream()).toList()));
   }
 
-  private static Step apply(Command command, Optional<Value> value, KeyContext context) {
+  private static Step apply(Command command, Optional<Draft> value, KeyContext context) {
     try {
       Row row = ROWS.get(command.name());
       if (row == null) throw CommandException.of("unknown command '" + command.text(0) + "'");

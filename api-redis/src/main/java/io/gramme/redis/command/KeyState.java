@@ -11,22 +11,31 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** The value that a command finds, and the steps that lead from it to another one. */
-record KeyState(Optional<Value> value, KeyContext context) {
+record KeyState(Optional<Draft> value, KeyContext context) {
 
-  /** The bytes of a value of this type; empty without a value. */
-  Optional<Blob> data(ValueType type) throws CommandException {
-    if (value.isPresent() && ValueType.of(value.get()) != type)
+  /** The content of a value of this type; empty without a value. */
+  private Optional<Content> content(ValueType type) throws CommandException {
+    if (value.isPresent() && value.get().content().type() != type)
       throw new CommandException(
           "WRONGTYPE Operation against a key holding the wrong kind of value");
-    return value.map(Value::data);
+    return value.map(Draft::content);
   }
 
   Optional<Blob> string() throws CommandException {
-    return data(ValueType.STRING);
+    return content(ValueType.STRING).map(Content::data);
+  }
+
+  /** The string; an empty one without a value. */
+  Text text() throws CommandException {
+    return content(ValueType.STRING).map(Text.class::cast).orElse(Text.EMPTY);
   }
 
   Entries entries(ValueType type) throws CommandException {
-    return data(type).map(data -> new Entries(type, data)).orElseGet(() -> Entries.empty(type));
+    return content(type).map(Entries.class::cast).orElseGet(() -> Entries.empty(type));
+  }
+
+  private Optional<Value> head() {
+    return value.map(Draft::head);
   }
 
   long nowMillis() {
@@ -41,7 +50,7 @@ record KeyState(Optional<Value> value, KeyContext context) {
 
   /** The expiry of the value, or that of a new key. */
   Expiry keptExpiry() {
-    return value.map(Value::expiry).orElseGet(this::defaultExpiry);
+    return head().map(Value::expiry).orElseGet(this::defaultExpiry);
   }
 
   /**
@@ -49,7 +58,7 @@ record KeyState(Optional<Value> value, KeyContext context) {
    * a rate limit that its key has none yet.
    */
   Expiry visibleExpiry() {
-    return value
+    return head()
         .filter(
             it ->
                 it.expiry() instanceof Expiry.At at
@@ -68,34 +77,36 @@ record KeyState(Optional<Value> value, KeyContext context) {
 
   /** A new string without metadata. */
   Step replaced(Blob data, Expiry expiry, Reply reply) throws CommandException {
-    return stored(new Value(ValueType.STRING.contentType, List.of(), fitting(data), expiry), reply);
+    return stored(newString(data, expiry), reply);
   }
 
   /** A new string without metadata, and with the {@link #keptExpiry}. */
   Step replaced(Blob data, Reply reply) throws CommandException {
-    return stored(
-        tagged(new Value(ValueType.STRING.contentType, List.of(), fitting(data), keptExpiry())),
-        reply);
+    return stored(newString(data, keptExpiry()).withHead(this::tagged), reply);
+  }
+
+  private Draft newString(Blob data, Expiry expiry) throws CommandException {
+    return new Draft(ValueType.STRING.contentType, List.of(), fitting(Text.of(data)), expiry);
   }
 
   /** The value with another expiry. It exists. */
   Step expiring(Expiry expiry, Reply reply) {
-    return stored(ValueTag.DEFAULT_EXPIRY.set(value.orElseThrow(), 0).expiring(expiry), reply);
+    return stored(
+        value.orElseThrow().withHead(it -> ValueTag.DEFAULT_EXPIRY.set(it, 0).expiring(expiry)),
+        reply);
   }
 
-  Step changed(Entries entries, Reply reply) throws CommandException {
-    return entries.isEmpty() ? deleted(reply) : changed(entries.type(), entries.data(), reply);
-  }
-
-  /** Other bytes with the same metadata and expiry. A malformed hash or set stays a string. */
-  Step changed(ValueType type, Blob data, Reply reply) throws CommandException {
+  /** Other content with the same metadata and expiry. A malformed hash or set stays a string. */
+  Step changed(Content content, Reply reply) throws CommandException {
+    if (content instanceof Entries entries && entries.isEmpty()) return deleted(reply);
     String contentType =
-        value
+        head()
             .map(Value::contentType)
-            .filter(it -> ValueType.named(it) == type)
-            .orElse(type.contentType);
-    List<Value.Attribute> attributes = value.map(Value::attributes).orElse(List.of());
-    return stored(tagged(new Value(contentType, attributes, fitting(data), keptExpiry())), reply);
+            .filter(it -> ValueType.named(it) == content.type())
+            .orElse(content.type().contentType);
+    List<Value.Attribute> attributes = head().map(Value::attributes).orElse(List.of());
+    Draft next = new Draft(contentType, attributes, fitting(content), keptExpiry());
+    return stored(next.withHead(this::tagged), reply);
   }
 
   private Value tagged(Value next) {
@@ -104,16 +115,16 @@ record KeyState(Optional<Value> value, KeyContext context) {
         : next;
   }
 
-  private Step stored(Value next, Reply reply) {
-    return next.expiry().hasPassed(nowMillis())
+  private Step stored(Draft next, Reply reply) {
+    return next.head().expiry().hasPassed(nowMillis())
         ? deleted(reply)
         : new Step(Optional.of(next), reply);
   }
 
   /** A value above a limit that was lowered can still shrink. */
-  private Blob fitting(Blob data) throws CommandException {
-    int before = value.map(it -> it.data().size()).orElse(0);
-    if (data.size() <= Math.max(context.maxValueBytes(), before)) return data;
+  private Content fitting(Content content) throws CommandException {
+    int before = value.map(Draft::bytes).orElse(0);
+    if (content.bytes() <= Math.max(context.maxValueBytes(), before)) return content;
     throw CommandException.refused(
         Reason.LIMIT,
         "a string, or a whole hash or set, has at most "

@@ -24,7 +24,7 @@ final class LifetimeCommands {
 
   static Step type(Command command, KeyState key) {
     return key.unchanged(
-        new Reply.Status(key.value().map(it -> ValueType.of(it).text()).orElse("none")));
+        new Reply.Status(key.value().map(it -> it.content().type().text()).orElse("none")));
   }
 
   static Step expire(Command command, KeyState key, TimeForm form) throws CommandException {

@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 import io.gramme.core.model.Blob;
 import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.resp.Command;
+import java.util.List;
 
 /**
  * The options of {@code ZRANGE}, {@code ZREVRANGE} or {@code ZRANGEBYSCORE}.
@@ -38,16 +39,18 @@ record RangeOptions(
     return new RangeOptions(isByScore, isReversed, hasScores, isByScore ? offset : 0, limit);
   }
 
-  /** The range between two arguments of the command, for members in ascending order. */
+  /** The range between two arguments of the command. */
   MemberRange between(Blob start, Blob stop) throws CommandException {
-    MemberRange range =
-        isByScore
-            ? MemberRange.byScore(isReversed ? stop : start, isReversed ? start : stop)
-            : MemberRange.byRank(start, stop);
-    return all ->
-        range.of(isReversed ? Lists.reverse(all) : all).stream()
-            .skip(offset < 0 ? all.size() : offset)
-            .limit(limit < 0 ? all.size() : limit)
-            .toList();
+    return isByScore
+        ? MemberRange.byScore(isReversed ? stop : start, isReversed ? start : stop)
+        : MemberRange.byRank(start, stop, isReversed);
+  }
+
+  /** A view of those members of a range that the reply has, in its order. */
+  List<ScoredMember> pageOf(List<ScoredMember> range) {
+    if (offset < 0 || offset >= range.size()) return List.of();
+    long count = Math.min(range.size() - offset, limit < 0 ? range.size() : limit);
+    return (isReversed ? Lists.reverse(range) : range)
+        .subList((int) offset, (int) (offset + count));
   }
 }

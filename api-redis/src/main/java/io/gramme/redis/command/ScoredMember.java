@@ -3,9 +3,6 @@ package io.gramme.redis.command;
 import io.gramme.core.model.Blob;
 import io.gramme.redis.resp.Reply;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
 import java.util.regex.Pattern;
 
 /** A member of a sorted set. Members ascend by their scores, and then by their bytes. */
@@ -16,14 +13,13 @@ record ScoredMember(Blob name, double score) {
   private static final Pattern INFINITY = Pattern.compile("(?i)[+-]?inf(inity)?");
   private static final Pattern ZERO = Pattern.compile("(?i)[+-]?([0.]+(e.*)?|0x[0.]+(p.*)?)");
 
-  /** All members of a key, in ascending order. */
-  static List<ScoredMember> allOf(KeyState key) throws CommandException {
-    List<ScoredMember> all = new ArrayList<>();
-    key.entries(ValueType.ZSET)
-        .forEach((name, score) -> all.add(new ScoredMember(name, decode(score))));
-    // The sort is stable, and the sum makes -0 equal to 0.
-    all.sort(Comparator.comparingDouble(it -> it.score() + 0.0));
-    return all;
+  /** Version 0.5.0 has stored -0, which the sum makes 0. */
+  static ScoredMember of(Entry entry) {
+    return new ScoredMember(entry.name(), entry.score() + 0.0);
+  }
+
+  boolean follows(ScoredMember other) {
+    return score > other.score || (score == other.score && name.compareTo(other.name) > 0);
   }
 
   /** The score of a member. It must neither overflow nor underflow, and -0 becomes 0. */
@@ -53,10 +49,6 @@ record ScoredMember(Blob name, double score) {
 
   static Blob encode(double score) {
     return Blob.wrap(ByteBuffer.allocate(Double.BYTES).putDouble(score).array());
-  }
-
-  static double decode(Blob bytes) {
-    return ByteBuffer.wrap(bytes.bytes()).getDouble();
   }
 
   /** Version 0.5.0 has stored -0. */

@@ -3,7 +3,6 @@ package io.gramme.redis.command;
 import static io.gramme.redis.command.ValueType.ZSET;
 
 import com.google.common.collect.Lists;
-import io.gramme.core.model.Blob;
 import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.command.KeyCommand.Step;
 import io.gramme.redis.resp.Command;
@@ -11,18 +10,12 @@ import io.gramme.redis.resp.Reply;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The commands for sorted sets. */
 final class SortedSetCommands {
-  /** Each range sorts all members, in the actor of a round. */
-  static final int MAX_MEMBERS = 10_000;
-
   private static final Set<String> OPTIONS = Set.of("nx", "xx", "gt", "lt", "ch", "incr");
 
   private SortedSetCommands() {}
@@ -44,25 +37,19 @@ final class SortedSetCommands {
 
   private static Step add(List<ScoredMember> members, Set<String> options, KeyState key)
       throws CommandException {
-    Entries before = key.entries(ZSET);
-    Map<Blob, Blob> scores = before.get(Lists.transform(members, ScoredMember::name));
-    SortedMap<Blob, Optional<Blob>> changes = new TreeMap<>();
+    Entries entries = key.entries(ZSET);
     int added = 0;
     int changed = 0;
     for (ScoredMember each : members) {
-      Blob old = scores.get(each.name());
-      if (old == null
+      Optional<Entry> old = entries.get(each.name());
+      if (old.isEmpty()
           ? options.contains("xx")
-          : !replaces(each.score(), ScoredMember.decode(old), options)) continue;
-      if (old == null) added++;
+          : !replaces(each.score(), old.get().score(), options)) continue;
+      if (old.isEmpty()) added++;
       changed++;
-      scores.put(each.name(), ScoredMember.encode(each.score()));
-      changes.put(each.name(), Optional.of(scores.get(each.name())));
+      entries = entries.with(each.name(), ScoredMember.encode(each.score()));
     }
-    if (added > 0 && before.count() + added > MAX_MEMBERS)
-      throw CommandException.refused(
-          Reason.LIMIT, "a sorted set has at most " + MAX_MEMBERS + " members");
-    return key.changed(before.with(changes), Reply.of(options.contains("ch") ? changed : added));
+    return key.changed(entries, Reply.of(options.contains("ch") ? changed : added));
   }
 
   private static boolean replaces(double score, double old, Set<String> options) {
@@ -82,25 +69,25 @@ final class SortedSetCommands {
     return key.unchanged(
         key.entries(ZSET)
             .get(command.word(2))
-            .map(it -> ScoredMember.reply(ScoredMember.decode(it)))
+            .map(it -> ScoredMember.reply(it.score()))
             .orElse(Reply.Nil.NIL));
   }
 
   static Step count(Command command, KeyState key) throws CommandException {
     MemberRange range = MemberRange.byScore(command.word(2), command.word(3));
-    return key.unchanged(Reply.of(range.of(ScoredMember.allOf(key)).size()));
+    return key.unchanged(Reply.of(range.of(key.entries(ZSET).byScore()).size()));
   }
 
   static Step remove(MemberRange range, KeyState key) throws CommandException {
     return EntryCommands.remove(
-        Lists.transform(range.of(ScoredMember.allOf(key)), ScoredMember::name), key, ZSET);
+        Lists.transform(range.of(key.entries(ZSET).byScore()), ScoredMember::name), key, ZSET);
   }
 
   static Step range(Command command, KeyState key) throws CommandException {
     RangeOptions options = RangeOptions.of(command);
     MemberRange range = options.between(command.word(2), command.word(3));
     List<Reply> found = new ArrayList<>();
-    for (ScoredMember each : range.of(ScoredMember.allOf(key))) {
+    for (ScoredMember each : options.pageOf(range.of(key.entries(ZSET).byScore()))) {
       found.add(new Reply.Bulk(each.name()));
       if (options.hasScores()) found.add(ScoredMember.reply(each.score()));
     }

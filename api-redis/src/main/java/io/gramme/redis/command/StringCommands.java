@@ -1,9 +1,7 @@
 package io.gramme.redis.command;
 
-import com.google.common.primitives.Bytes;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Expiry;
-import io.gramme.core.model.Value;
 import io.gramme.redis.command.KeyCommand.Step;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.Reply;
@@ -21,13 +19,13 @@ final class StringCommands {
 
   static Step getMany(Command command, KeyState key) {
     Optional<Blob> string =
-        key.value().filter(it -> ValueType.of(it) == ValueType.STRING).map(Value::data);
+        key.value().map(Draft::content).filter(Text.class::isInstance).map(Content::data);
     return key.unchanged(
         new Reply.Array(Collections.nCopies(command.size() - 1, Reply.of(string))));
   }
 
   static Step length(Command command, KeyState key) throws CommandException {
-    return key.unchanged(Reply.of(key.string().orElse(Blob.EMPTY).size()));
+    return key.unchanged(Reply.of(key.text().bytes()));
   }
 
   static Step set(Command command, KeyState key) throws CommandException {
@@ -73,8 +71,8 @@ final class StringCommands {
   }
 
   static Step append(Command command, KeyState key) throws CommandException {
-    byte[] both = Bytes.concat(key.string().orElse(Blob.EMPTY).bytes(), command.word(2).bytes());
-    return key.changed(ValueType.STRING, Blob.wrap(both), Reply.of(both.length));
+    Text both = key.text().followedBy(command.word(2));
+    return key.changed(both, Reply.of(both.bytes()));
   }
 
   static Step decrementBy(Command command, KeyState key) throws CommandException {
@@ -86,6 +84,6 @@ final class StringCommands {
   static Step add(KeyState key, long amount) throws CommandException {
     Optional<Blob> text = key.string();
     long sum = Decimal.sum(text.isPresent() ? Decimal.parse(text.get()) : 0, amount);
-    return key.changed(ValueType.STRING, Decimal.of(sum), Reply.of(sum));
+    return key.changed(Text.of(Decimal.of(sum)), Reply.of(sum));
   }
 }

@@ -1,6 +1,5 @@
 package io.gramme.redis.command;
 
-import io.gramme.core.model.Value;
 import java.util.Locale;
 
 /** The types of Redis that a value can have. */
@@ -14,12 +13,6 @@ enum ValueType {
 
   ValueType(String contentType) {
     this.contentType = contentType;
-  }
-
-  /** Every other content type is a string, and so is a malformed hash or set. */
-  static ValueType of(Value value) {
-    ValueType named = named(value.contentType());
-    return named == STRING || new Entries(named, value.data()).isWellFormed() ? named : STRING;
   }
 
   static ValueType named(String contentType) {

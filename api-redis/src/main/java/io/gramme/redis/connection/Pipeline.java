@@ -5,6 +5,7 @@ import io.gramme.api.access.Decision;
 import io.gramme.api.connection.Connection;
 import io.gramme.api.connection.Conversation;
 import io.gramme.api.keys.RefusalText;
+import io.gramme.api.limits.ByteBudget;
 import io.gramme.api.limits.MemoryBudget;
 import io.gramme.api.limits.RequestsInFlight;
 import io.gramme.cluster.access.Permission;
@@ -52,6 +53,14 @@ final class Pipeline {
   /** The size of the commands in flight above which the next one waits in the socket. */
   private static final int MAX_BYTES_IN_FLIGHT = 1 << 20;
 
+  /**
+   * Each batch reads or writes the whole value of its key, so a pipeline for a large one needs
+   * large batches. A command that joins one takes a single share of a place.
+   */
+  private static final int SHARES_PER_PLACE = 16;
+
+  private static final int SHARES = Request.PLACES * SHARES_PER_PLACE;
+
   /** The size up to which replies share one write. */
   private static final int WRITE_BYTES = 32 << 10;
 
@@ -69,7 +78,7 @@ final class Pipeline {
   private record Next(Request request, long bytes) {}
 
   private record Running(
-      int places, Ordering ordering, CompletableFuture<byte[]> reply, Account.Part memory) {}
+      int shares, Ordering ordering, CompletableFuture<byte[]> reply, Account.Part memory) {}
 
   private final Connection<RedisClient> connection;
   private final Conversation.Shell shell;
@@ -83,7 +92,7 @@ final class Pipeline {
   private final Deque<Running> running = new ArrayDeque<>();
   private final List<Account.Part> taken = new ArrayList<>();
   private Optional<Next> next = Optional.empty();
-  private int places;
+  private int shares;
   private boolean isChecking;
   private boolean isBroken;
   private volatile boolean isStopped;
@@ -128,7 +137,7 @@ final class Pipeline {
     long bytesInFlight = requests.bytes() - backlog.reservedBytes();
     boolean isSmall =
         running.isEmpty() || bytesInFlight < MAX_BYTES_IN_FLIGHT || commands.isInCommand();
-    return next.isEmpty() && places < Request.PLACES && isSmall;
+    return next.isEmpty() && shares < SHARES && isSmall;
   }
 
   /** Whether no further command may be read. Valid while it {@link #hasRoom}. */
@@ -170,7 +179,9 @@ final class Pipeline {
 
   /** Begins the command that was read, if it need not wait. Returns whether it has done so. */
   boolean begin() {
-    if (next.isEmpty() || isChecking || mustWait(next.get().request())) return false;
+    if (next.isEmpty() || isChecking) return false;
+    int needed = sharesOf(next.get().request());
+    if (shares + needed > SHARES || mustWait(next.get().request())) return false;
     Account.Part memory = replies.new Part();
     Call call =
         new Call(
@@ -183,13 +194,22 @@ final class Pipeline {
     CompletableFuture<Decision> check = call.check(next.get().request()).toCompletableFuture();
     isChecking = !check.isDone();
     if (isChecking)
-      check.whenComplete((decision, failure) -> shell.execute(() -> run(call, check, memory)));
-    else run(call, check, memory);
+      check.whenComplete(
+          (decision, failure) -> shell.execute(() -> run(call, check, memory, needed)));
+    else run(call, check, memory, needed);
     return true;
   }
 
+  /** Joined commands count in the budget, so they must leave most of it to those that need it. */
+  private int sharesOf(Request request) {
+    ByteBudget budget = connection.services().memory().requests();
+    boolean joins =
+        request.joinable().filter(queues::isJoinable).isPresent()
+            && budget.taken() < budget.limitBytes() / 4;
+    return joins ? 1 : request.places() * SHARES_PER_PLACE;
+  }
+
   private boolean mustWait(Request request) {
-    if (places + request.places() > Request.PLACES) return true;
     for (Running earlier : running)
       if (request.ordering().waitsFor(earlier.ordering(), session.order())
           && !earlier.reply().isDone()) return true;
@@ -208,7 +228,7 @@ final class Pipeline {
                     .add(it, command, System.nanoTime()));
   }
 
-  private void run(Call call, CompletableFuture<Decision> check, Account.Part memory) {
+  private void run(Call call, CompletableFuture<Decision> check, Account.Part memory, int needed) {
     isChecking = false;
     if (next.isEmpty()) return;
     Request request = next.get().request();
@@ -233,8 +253,8 @@ final class Pipeline {
               Version version = request.places() == Request.PLACES ? session.version() : before;
               return encoded(failure == null ? found : INTERNAL_ERROR, request, version, memory);
             });
-    places += request.places();
-    running.add(new Running(request.places(), request.ordering(), reply, memory));
+    shares += needed;
+    running.add(new Running(needed, request.ordering(), reply, memory));
     if (!reply.isDone()) reply.thenRun(() -> shell.execute(() -> {}));
   }
 
@@ -262,7 +282,7 @@ final class Pipeline {
       bytes += reply.length;
       if (bytes > WRITE_BYTES && !due.isEmpty()) break;
       Running ended = running.remove();
-      places -= ended.places();
+      shares -= ended.shares();
       taken.add(ended.memory());
       due.add(reply);
     }
@@ -284,7 +304,7 @@ final class Pipeline {
     for (Running each : all)
       running.add(
           new Running(
-              each.places(),
+              each.shares(),
               each.ordering(),
               CompletableFuture.completedFuture(each.reply().getNow(error)),
               each.memory()));

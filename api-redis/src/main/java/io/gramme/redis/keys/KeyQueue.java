@@ -18,7 +18,7 @@ import java.util.List;
  */
 final class KeyQueue<T> {
 
-  static final int MAX_WAITING = 1_024;
+  static final int MAX_WAITING = 2_048;
   static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
   /**
@@ -33,6 +33,14 @@ final class KeyQueue<T> {
 
   private final Deque<Waiting<T>> waiting = new ArrayDeque<>(1);
   private final SharedLimit places = new SharedLimit(MAX_WAITING);
+
+  /** The tasks of the last batch, which can return. */
+  private int running;
+
+  /** Whether a further task leaves half of the room to those that have a place at a connection. */
+  boolean isJoinable() {
+    return waiting.size() + running < MAX_WAITING / 2;
+  }
 
   /** Returns false, and adds nothing, if the client has no room. */
   boolean offer(Waiting<T> next) {
@@ -59,6 +67,7 @@ final class KeyQueue<T> {
       places.remove(waiting.remove().client(), 1);
       (isOverdue ? taken.overdue() : taken.batch()).add(next);
     }
+    running = taken.batch().size();
     return taken;
   }
 }

@@ -102,6 +102,18 @@ public final class KeyQueues {
     return next.replyTo();
   }
 
+  /** Whether a task would share a later batch of a key, whose queue has ample room. */
+  public boolean isJoinable(Key key) {
+    AtomicBoolean isJoinable = new AtomicBoolean();
+    queues.computeIfPresent(
+        key,
+        (same, queue) -> {
+          isJoinable.set(queue.isJoinable());
+          return queue;
+        });
+    return isJoinable.get();
+  }
+
   /** Batches that end at once, as at a node without a ring, do not deepen the stack. */
   private void drain(Key key, List<Waiting<CompletableFuture<Task.Result>>> first) {
     var batch = first;

@@ -9,6 +9,6 @@ interface Calls {
   /** Runs a command. An error is a reply. */
   Reply call(Command command);
 
-  /** The size of the key's value, which the next command can read as a whole. */
-  long valueBytes();
+  /** The bytes of the value that a command would read beside its reply. */
+  long workBytes(Command command);
 }

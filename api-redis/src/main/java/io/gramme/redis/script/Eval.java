@@ -2,10 +2,10 @@ package io.gramme.redis.script;
 
 import io.gramme.cluster.access.Permission;
 import io.gramme.core.model.Blob;
-import io.gramme.core.model.Value;
 import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.command.CommandException;
 import io.gramme.redis.command.Decimal;
+import io.gramme.redis.command.Draft;
 import io.gramme.redis.command.KeyCommand.Step;
 import io.gramme.redis.command.KeyCommands;
 import io.gramme.redis.command.KeyContext;
@@ -83,13 +83,15 @@ public record Eval(Command command) {
   }
 
   /** Runs the script. One that fails changes nothing; one that returns an error has not failed. */
-  public Run apply(Optional<Value> before, KeyContext context) {
+  public Run apply(Optional<Draft> before, KeyContext context) {
     if (script().isEmpty()) return new Run(new Step(before, NO_SCRIPT), 0, Set.of(), Set.of());
     KeyCalls calls = new KeyCalls(before, context);
     Script.Outcome outcome = script().get().run(key(), command.from(KEY_INDEX + 1), calls);
+    // A failure also discards the order of a sorted set, which the next range creates again.
+    long lostBytes = outcome.isComplete() ? 0 : before.map(Draft::bytes).orElse(0);
     return new Run(
         new Step(outcome.isComplete() ? calls.value : before, outcome.reply()),
-        outcome.workBytes(),
+        outcome.workBytes() + lostBytes,
         calls.needs,
         calls.refused);
   }
@@ -100,12 +102,12 @@ public record Eval(Command command) {
     private final KeyContext context;
     private final Set<Permission> needs = EnumSet.noneOf(Permission.class);
     private final Set<RefusedCommand> refused = new LinkedHashSet<>();
-    private Optional<Value> value;
+    private Optional<Draft> value;
 
     /** The time of this run, once the script has asked for it. */
     private OptionalLong micros = OptionalLong.empty();
 
-    KeyCalls(Optional<Value> value, KeyContext context) {
+    KeyCalls(Optional<Draft> value, KeyContext context) {
       this.value = value;
       this.context = context;
     }
@@ -142,8 +144,8 @@ public record Eval(Command command) {
     }
 
     @Override
-    public long valueBytes() {
-      return value.map(it -> it.data().size()).orElse(0);
+    public long workBytes(Command called) {
+      return KeyCommands.workBytes(called, value);
     }
   }
 }

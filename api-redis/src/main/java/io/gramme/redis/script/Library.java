@@ -71,8 +71,9 @@ final class Library {
     }
     long bytes = words.stream().mapToLong(String::length).sum();
     frame.budget().create(bytes);
-    frame.budget().touch(bytes + frame.calls().valueBytes());
-    return frame.calls().call(new Command(words.stream().map(Conversion::bytes).toList()));
+    Command command = new Command(words.stream().map(Conversion::bytes).toList());
+    frame.budget().touch(bytes + frame.calls().workBytes(command));
+    return frame.calls().call(command);
   }
 
   private static Value toLua(Frame frame, Reply reply) {

@@ -1,9 +1,11 @@
 package io.gramme.redis.session;
 
 import io.gramme.cluster.access.Permission;
+import io.gramme.core.model.Key;
 import io.gramme.redis.command.CommandException;
 import io.gramme.redis.keys.Ordering;
 import io.gramme.redis.resp.Reply;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -15,9 +17,16 @@ import java.util.concurrent.CompletionStage;
  * @param isOpen whether it runs without a login
  * @param needs the permissions on the database
  * @param places its part of the {@link #PLACES} of a connection
+ * @param joinable the key of a command that needs far less room if it joins the others for that key
  */
 public record Request(
-    String name, boolean isOpen, Set<Permission> needs, int places, Ordering ordering, Work work) {
+    String name,
+    boolean isOpen,
+    Set<Permission> needs,
+    int places,
+    Ordering ordering,
+    Optional<Key> joinable,
+    Work work) {
 
   /** The number of commands of a connection that run at once. One that takes all runs alone. */
   public static final int PLACES = 64;
@@ -32,6 +41,16 @@ public record Request(
   @FunctionalInterface
   interface Local {
     Reply run(Call call) throws CommandException;
+  }
+
+  Request(
+      String name,
+      boolean isOpen,
+      Set<Permission> needs,
+      int places,
+      Ordering ordering,
+      Work work) {
+    this(name, isOpen, needs, places, ordering, Optional.empty(), work);
   }
 
   /** A command that has no keys, or runs alone. */
@@ -62,6 +81,11 @@ public record Request(
   /** The same, also without a login. */
   Request open() {
     return new Request(name, true, needs, places, ordering, work);
+  }
+
+  /** The same, {@link #joinable} at a key. */
+  Request joining(Key key) {
+    return new Request(name, isOpen, needs, places, ordering, Optional.of(key), work);
   }
 
   /** The same with permissions. */

@@ -6,6 +6,7 @@ import static io.gramme.cluster.access.Permission.PUT;
 
 import com.google.common.collect.Sets;
 import io.gramme.cluster.access.Permission;
+import io.gramme.core.model.Key;
 import io.gramme.platform.stats.RefusedCommands.Reason;
 import io.gramme.redis.command.CommandException;
 import io.gramme.redis.command.KeyCommands;
@@ -114,9 +115,7 @@ public final class Requests {
     String name = command.name();
     try {
       if (KeyCommands.has(name))
-        return session.block.isPresent()
-            ? queued(command)
-            : single(name, new Block().add(command), session);
+        return session.block.isPresent() ? queued(command) : ofKeys(command, session);
       if (Eval.is(command)) return new ScriptRequests(scripts).eval(command, session);
       if (name.equals("script")) return new ScriptRequests(scripts).script(command, session);
       Row row = ROWS.get(name);
@@ -142,6 +141,13 @@ public final class Requests {
 
   static CommandException notInBlock() {
     return CommandException.refused(Reason.COMMAND, "Command not allowed inside a transaction");
+  }
+
+  private static Request ofKeys(Command command, Session session) throws CommandException {
+    Request request = single(command.name(), new Block().add(command), session);
+    return KeyCommands.isPiecewise(command)
+        ? request.joining(new Key(Database.bucketOf(session.database), command.word(1)))
+        : request;
   }
 
   private static Request single(String name, Block block, Session session) {

@@ -3,6 +3,7 @@ package io.gramme.redis.change;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.sun.management.ThreadMXBean;
 import io.gramme.core.causality.NodeTime;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Expiry;
@@ -12,6 +13,7 @@ import io.gramme.core.patch.ChangeKind;
 import io.gramme.core.patch.ChangeTime;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.Reply;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -130,12 +132,68 @@ class BatchTest {
 
   @Test
   void endsAfterItsWork() {
-    Task[] lengths = Collections.nCopies(9, task("STRLEN k")).toArray(Task[]::new);
-    assertThat(batch(lengths).applyTo(valueOf(1 << 20), TIME).results()).hasSize(4);
+    Task[] sums = Collections.nCopies(9, task("INCR k")).toArray(Task[]::new);
+    assertThat(batch(sums).applyTo(valueOf(1 << 20), TIME).results()).hasSize(4);
+  }
+
+  /** A command that reads, copies or sorts the whole value would allocate ten times as much. */
+  @ParameterizedTest
+  @CsvSource({
+    "HSET k f# value, HGET k f#, HLEN k",
+    "HINCRBY k f# 1, HDEL k g#, HLEN k",
+    "SADD k member#, SISMEMBER k member#, SCARD k",
+    "ZADD k -# m#, ZRANGE k 0 0, ZCARD k",
+    "ZADD k # m#, ZREMRANGEBYSCORE k -inf -1, ZCOUNT k 0 +inf",
+    "ZADD k 0 m#, ZRANGEBYSCORE k 0 0 LIMIT # 1, ZCARD k",
+    "APPEND k x, STRLEN k, STRLEN k"
+  })
+  void costsTheSameForEachCommandOfTransactionOrPipeline(String write, String other, String count) {
+    for (boolean isTransaction : List.of(true, false)) {
+      long few = allocatedBytes(write, other, count, 1_200, isTransaction);
+      assertThat(allocatedBytes(write, other, count, 12_000, isTransaction)).isLessThan(20 * few);
+    }
+  }
+
+  private static long allocatedBytes(
+      String write, String other, String count, int rounds, boolean isTransaction) {
+    List<String> commands = new ArrayList<>();
+    for (int i = 0; i < rounds; i++)
+      for (String each : List.of(write, other))
+        commands.add(each.replace("#", Integer.toString(i)));
+    List<Task> tasks =
+        isTransaction
+            ? List.of(task(commands.toArray(String[]::new)))
+            : commands.stream().map(BatchTest::task).toList();
+    var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long before = threads.getCurrentThreadAllocatedBytes();
+    Optional<Value> value = Optional.empty();
+    for (int done = 0; done < tasks.size(); ) {
+      var rest =
+          new Batch(Blob.utf8("k"), Lifetime.ENDLESS, 1 << 20, tasks.subList(done, tasks.size()));
+      Batch.Applied applied = rest.applyTo(value, TIME);
+      value = applied.value();
+      done += applied.results().size();
+    }
+    long bytes = threads.getCurrentThreadAllocatedBytes() - before;
+    assertThat(batch(task(count)).applyTo(value, TIME).results().get(0).replies())
+        .containsExactly(Reply.of(rounds));
+    return bytes;
+  }
+
+  @Test
+  void chargesScriptOnlyForTheFieldsThatItUsesAndUndoesThemIfItFails() {
+    Optional<Value> large =
+        batch(task("HSET k wide " + "x".repeat(900_000))).applyTo(Optional.empty(), TIME).value();
+    String fill = "EVAL for\ti=1,500\tdo\tredis.call('hset','k',i,i)end";
+    Batch.Applied failed = batch(task(fill + "\tredis.call('get','k') 1 k")).applyTo(large, TIME);
+    assertThat(failed.results().get(0).replies()).singleElement().asString().contains("WRONGTYPE");
+    assertThat(failed.value()).isEqualTo(large);
+    assertThat(batch(task(fill + " 1 k", "HLEN k")).applyTo(large, TIME).results().get(0).replies())
+        .endsWith(Reply.of(501));
   }
 
   @ParameterizedTest
-  @CsvSource({"GET k, 17, a reply has at most", "STRLEN k, 65, read at most"})
+  @CsvSource({"GET k, 17, a reply has at most", "INCR k, 65, read at most"})
   void changesNothingForBlockAboveLimit(String read, int count, String error) {
     List<String> commands = new ArrayList<>(List.of("EXPIRE k 9"));
     commands.addAll(Collections.nCopies(count, read));

@@ -15,8 +15,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,9 +30,11 @@ class KeyCommandsTest {
   /** The reply in RESP3, with a space in place of each line end. */
   private String run(String words) {
     var context = new KeyContext(Blob.utf8("k"), ChangeTime.at(NOW), permissions, lifetime, 30);
-    KeyCommand.Step step = KeyCommands.ALL.apply(Command.of(words.split(" ")), value, context);
-    if (step.reply() instanceof Reply.Failure) assertThat(step.value()).isEqualTo(value);
-    value = step.value();
+    KeyCommand.Step step =
+        KeyCommands.ALL.apply(Command.of(words.split(" ")), value.map(Draft::of), context);
+    Optional<Value> after = step.value().map(Draft::toValue);
+    if (step.reply() instanceof Reply.Failure) assertThat(after).isEqualTo(value);
+    value = after;
     return Blob.wrap(Version.RESP3.encode(step.reply())).text().replace("\r\n", " ").strip();
   }
 
@@ -108,15 +108,6 @@ class KeyCommandsTest {
     run("INCR k");
     value = value.map(it -> it.expiring(new Expiry.At(NOW + 9_000)));
     repliesAsRedis("INCR k; TTL k>:9");
-  }
-
-  @Test
-  void limitsTheMembersOfASortedSet() {
-    String members =
-        IntStream.rangeClosed(0, SortedSetCommands.MAX_MEMBERS)
-            .mapToObj(i -> " 0 " + i)
-            .collect(Collectors.joining());
-    assertThat(run("ZADD k" + members)).isEqualTo("-ERR a sorted set has at most 10000 members");
   }
 
   @Test

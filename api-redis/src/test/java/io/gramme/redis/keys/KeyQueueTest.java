@@ -29,6 +29,15 @@ class KeyQueueTest {
   }
 
   @Test
+  void isJoinableOnlyWhileItsTasksFillLessThanHalfOfIt() {
+    for (int i = 1; i < KeyQueue.MAX_WAITING / 2; i++) offer("ann", i, 0, 0);
+    queue.take(0);
+    assertThat(queue.isJoinable()).isTrue();
+    offer("ann", 0, 0, 0);
+    assertThat(queue.isJoinable()).isFalse();
+  }
+
+  @Test
   void keepsOrderWhenBatchReturnsTasks() {
     for (int i = 0; i < 4; i++) offer("ann", i, i < 3 ? 1 : 300_000, 0);
     List<Waiting<Integer>> first = queue.take(0).batch();

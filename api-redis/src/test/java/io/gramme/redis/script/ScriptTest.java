@@ -33,7 +33,7 @@ class ScriptTest {
     }
 
     @Override
-    public long valueBytes() {
+    public long workBytes(Command command) {
       return 64 * 1024;
     }
   }
