@@ -76,6 +76,11 @@ public final class MemoryBuckets implements Buckets {
   }
 
   @Override
+  public Map<String, Object> ownProperties(Bucket bucket) {
+    return ownProperties().getOrDefault(bucket, Map.of());
+  }
+
+  @Override
   public Map<Bucket, Map<String, Object>> ownProperties() {
     return Map.copyOf(changes);
   }

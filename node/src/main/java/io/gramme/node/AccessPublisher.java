@@ -65,6 +65,11 @@ final class AccessPublisher implements AccessKeeper.Listener {
   }
 
   @Override
+  public boolean writesFormat6() {
+    return view.writesFormat6();
+  }
+
+  @Override
   public void published(AccessCatalog catalog) {
     boolean isOutdated = catalog.levelsVersion() < last.levelsVersion();
     AccessCatalog now =

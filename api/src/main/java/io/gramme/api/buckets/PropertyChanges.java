@@ -15,6 +15,7 @@ import io.gramme.cluster.buckets.PropertyRules;
 import io.gramme.cluster.buckets.PropertyRules.Problem;
 import io.gramme.cluster.buckets.StoredIndexes;
 import io.gramme.cluster.catalog.CatalogKeeper;
+import io.gramme.cluster.catalog.Totals;
 import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.index.IndexName;
 import io.gramme.core.model.Bucket;
@@ -394,6 +395,13 @@ public record PropertyChanges(Buckets buckets, Listing listing, Limits limits) {
           new NotStored(
               Reason.TOO_LARGE,
               "all buckets together have too many properties; reset those of some buckets first");
+      case TOO_MANY_RESETS ->
+          new NotStored(
+              Reason.TOO_LARGE,
+              "the resets of properties take more than "
+                  + (Totals.MAX_REMOVED_BYTES >> 20)
+                  + " MiB; nothing was changed. A reset frees its room after a day, if all"
+                  + " members are reachable and upgraded");
       case TOO_MANY_REMOVALS ->
           new NotStored(
               Reason.CONFLICT,

@@ -8,6 +8,7 @@ import io.gramme.service.data.Buckets;
 import io.gramme.service.listing.Listing;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -39,7 +40,7 @@ record SiblingsSwitch(Listing.Subject keys, boolean turnsOff) {
   static Optional<SiblingsSwitch> of(
       Bucket bucket, BucketProperties before, BucketProperties after, Buckets buckets) {
     if (before.keepsSiblings() == after.keepsSiblings()) return Optional.empty();
-    Map<String, Object> own = buckets.ownProperties().getOrDefault(bucket, Map.of());
+    Map<String, Object> own = buckets.ownProperties(bucket);
     boolean isFirstChoice =
         after.keepsSiblings()
             && bucket.type().equals(Bucket.DEFAULT_TYPE)
@@ -53,6 +54,9 @@ record SiblingsSwitch(Listing.Subject keys, boolean turnsOff) {
   /** Two properties decide, so a bucket that sets one can switch although its type does not. */
   static Optional<SiblingsSwitch> ofType(
       String type, BucketProperties before, BucketProperties after, Buckets buckets) {
+    if (Stream.of("allow_mult", "last_write_wins")
+        .allMatch(name -> Objects.equals(before.asMap().get(name), after.asMap().get(name))))
+      return Optional.empty();
     Stream<Map<String, Object>> ofBuckets =
         buckets.ownProperties().entrySet().stream()
             .filter(it -> it.getKey().type().equals(type))

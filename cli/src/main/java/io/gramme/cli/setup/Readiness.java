@@ -1,6 +1,9 @@
 package io.gramme.cli.setup;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Multimap;
+import com.google.common.collect.Multimaps;
 import io.gramme.cli.copy.records.RingProperties;
 import io.gramme.cli.keys.BucketIndexes;
 import io.gramme.cli.session.NodeResponse.Exit;
@@ -48,12 +51,18 @@ record Readiness(NodeSession session) {
     if (wanted.properties().keySet().stream()
         .anyMatch(scope -> ring.of(scope).filter(BucketProperties::isConsistent).isPresent()))
       requireVotes(overview);
+    Multimap<String, Scope> withIndexes =
+        Multimaps.index(
+            Maps.filterValues(ring.buckets(), own -> own.containsKey(BucketProperties.INDEXES))
+                .keySet(),
+            Scope::type);
     wanted
         .properties()
         .forEach(
             (scope, values) -> {
               if (values.get(BucketProperties.INDEXES) instanceof Map<?, ?> named)
-                bucketsOf(scope, ring).forEach(bucket -> requireBuilt(bucket, named.keySet()));
+                bucketsOf(scope, withIndexes)
+                    .forEach(bucket -> requireBuilt(bucket, named.keySet()));
             });
   }
 
@@ -70,13 +79,10 @@ record Readiness(NodeSession session) {
                 : "Replicas still enrol. " + problem.effect());
   }
 
-  private static Stream<Scope> bucketsOf(Scope scope, RingSchema ring) {
+  private static Stream<Scope> bucketsOf(Scope scope, Multimap<String, Scope> withIndexes) {
     if (!scope.isType()) return Stream.of(scope);
     return Stream.concat(
-        Stream.of(new Scope(scope.type(), ANY_BUCKET)),
-        ring.buckets().keySet().stream()
-            .filter(bucket -> bucket.type().equals(scope.type()))
-            .filter(bucket -> ring.buckets().get(bucket).containsKey(BucketProperties.INDEXES)));
+        Stream.of(new Scope(scope.type(), ANY_BUCKET)), withIndexes.get(scope.type()).stream());
   }
 
   private void requireBuilt(Scope bucket, Set<?> names) {

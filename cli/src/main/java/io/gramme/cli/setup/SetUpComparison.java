@@ -1,6 +1,8 @@
 package io.gramme.cli.setup;
 
 import com.google.common.collect.Maps;
+import com.google.common.collect.Multimap;
+import com.google.common.collect.Multimaps;
 import io.gramme.cli.setup.Logins.Login;
 import io.gramme.cli.setup.UserChange.AddGrant;
 import io.gramme.cli.setup.UserChange.AddSecret;
@@ -39,7 +41,9 @@ final class SetUpComparison {
     for (WantedUser user : file.users()) {
       Optional<UserList.User> existing = Optional.ofNullable(byName.get(user.name()));
       existing.ifPresentOrElse(it -> compare(user, it), () -> add(user));
-      List<UserList.Grant> granted = existing.map(UserList.User::grants).orElse(List.of());
+      Multimap<String, UserList.Grant> granted =
+          Multimaps.index(
+              existing.map(UserList.User::grants).orElse(List.of()), UserList.Grant::on);
       user.grants().forEach(grant -> compare(user, grant, granted));
     }
   }
@@ -103,14 +107,14 @@ final class SetUpComparison {
     else withPassword.add(user.name());
   }
 
-  private void compare(WantedUser user, WantedUser.Grant grant, List<UserList.Grant> granted) {
+  private void compare(
+      WantedUser user, WantedUser.Grant grant, Multimap<String, UserList.Grant> granted) {
     GrantScope on = grant.on();
     if (!on.equals(GrantScope.ANY) && !types.contains(on.type()))
       contradict(grant.field(), on.withoutType());
     List<String> missing = new ArrayList<>();
     grant.permissions().forEach(each -> missing.add(each.text()));
-    for (UserList.Grant each : granted)
-      if (each.on().equals(on.toString())) missing.removeAll(each.permissions());
+    for (UserList.Grant each : granted.get(on.toString())) missing.removeAll(each.permissions());
     if (!missing.isEmpty()) changes.add(new AddGrant(user.name(), missing, on));
   }
 

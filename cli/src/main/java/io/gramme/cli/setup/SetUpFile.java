@@ -1,6 +1,8 @@
 package io.gramme.cli.setup;
 
+import io.gramme.cluster.access.AccessEntries;
 import io.gramme.cluster.access.GrantScope;
+import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.config.TextFile;
@@ -36,6 +38,31 @@ final class SetUpFile {
       properties.put(bucketOf(bucket), propertiesOf(bucket));
     schema = new Schema(properties, false);
     users = root.fieldsOf(USERS).stream().map(user -> WantedUser.of(user, logins)).toList();
+    requireAtMost(
+        root,
+        BucketCatalog.MAX_ENTRIES,
+        "types and buckets with properties",
+        properties.entrySet().stream()
+            .filter(it -> !it.getValue().isEmpty() || isNewType(it.getKey()))
+            .count());
+    requireAtMost(
+        root,
+        AccessEntries.MAX_ENTRIES,
+        "users and grants",
+        users.size()
+            + users.stream()
+                .flatMap(user -> user.grants().stream())
+                .filter(grant -> !grant.permissions().isEmpty())
+                .count());
+  }
+
+  private static boolean isNewType(Scope scope) {
+    return scope.isType() && BucketCatalog.EMPTY.ofType(scope.type()).isEmpty();
+  }
+
+  private static void requireAtMost(Field root, int limit, String what, long count) {
+    if (count > limit)
+      throw root.invalid("the file has %d %s, and a ring at most %d".formatted(count, what, limit));
   }
 
   Schema schema() {

@@ -1,6 +1,8 @@
 package io.gramme.cli.setup;
 
 import com.google.common.collect.Maps;
+import com.google.common.collect.Multimap;
+import com.google.common.collect.Multimaps;
 import io.gramme.cli.copy.input.JsonObjects;
 import io.gramme.cli.copy.records.RingProperties;
 import io.gramme.cli.terminal.Program;
@@ -99,11 +101,12 @@ final class Surplus {
   }
 
   private void addGrants(WantedUser wanted, UserList.User user) {
+    Multimap<String, WantedUser.Grant> byScope =
+        Multimaps.index(wanted.grants(), grant -> grant.on().toString());
     for (UserList.Grant granted : user.grants()) {
       List<String> rest = new ArrayList<>(granted.permissions());
-      for (WantedUser.Grant grant : wanted.grants())
-        if (grant.on().toString().equals(granted.on()))
-          grant.permissions().forEach(each -> rest.remove(each.text()));
+      for (WantedUser.Grant grant : byScope.get(granted.on()))
+        grant.permissions().forEach(each -> rest.remove(each.text()));
       String clause = String.join(",", rest) + " on " + word(granted.on());
       if (!rest.isEmpty())
         add("the user " + user.name() + " has " + clause, "revoke " + user.name() + " " + clause);

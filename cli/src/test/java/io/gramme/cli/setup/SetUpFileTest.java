@@ -2,6 +2,7 @@ package io.gramme.cli.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gramme.cli.terminal.Console;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
@@ -55,6 +56,19 @@ class SetUpFileTest {
 
   private SetUpFile read(String text) {
     return read(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void rejectsMoreEntriesThanRingHas() {
+    StringBuilder types = new StringBuilder("types {\n");
+    StringBuilder grants = new StringBuilder("users.shop.grants {\n");
+    for (int i = 0; i < 10_000; i++) {
+      types.append("t" + i + " {}\n");
+      grants.append("t" + i + " = [get]\n");
+    }
+    assertThatThrownBy(() -> read(types + "default { r = 1 } }"))
+        .hasMessageContaining("10001 types and buckets with properties, and a ring at most 10000");
+    assertThatThrownBy(() -> read(grants + "}")).hasMessageContaining("10001 users and grants");
   }
 
   @ParameterizedTest

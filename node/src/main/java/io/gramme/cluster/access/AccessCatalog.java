@@ -1,5 +1,6 @@
 package io.gramme.cluster.access;
 
+import io.gramme.core.model.PersistentMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -19,7 +20,7 @@ public record AccessCatalog(SecurityLevels levels, long levelsVersion, Map<Strin
   public static final AccessCatalog INITIAL = new AccessCatalog(SecurityLevels.STRICT, 1, Map.of());
 
   public AccessCatalog {
-    users = Map.copyOf(users);
+    users = PersistentMap.copyOf(users);
   }
 
   public AccessCatalog(SecurityLevels levels, Map<String, User> users) {

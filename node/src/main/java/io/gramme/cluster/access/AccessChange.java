@@ -1,5 +1,6 @@
 package io.gramme.cluster.access;
 
+import io.gramme.cluster.catalog.Totals;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Tombstone;
 import java.util.ArrayList;
@@ -175,15 +176,12 @@ public sealed interface AccessChange {
     }
   }
 
-  /** Removed entries stay, so that old data of a node cannot bring them back. */
   private static Decision addition(AccessEntries now, AccessKey key, Payload payload) {
     if (now.hasRoomFor(key)) return new Write(key, payload);
     return new Refused(
-        "the limit of "
-            + (AccessEntries.MAX_REMOVED_BYTES >> 20)
-            + " MiB for removed users and grants is reached: use the name of a removed user again"
-            + now.removedName().map(name -> ", for example " + name).orElse("")
-            + ", with the scopes of its grants");
+        "removed users and grants take more than "
+            + (Totals.MAX_REMOVED_BYTES >> 20)
+            + " MiB: a removal frees its room after a day, if all members are reachable and upgraded");
   }
 
   private static Decision unknown(String name) {

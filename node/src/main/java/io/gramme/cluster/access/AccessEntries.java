@@ -3,17 +3,19 @@ package io.gramme.cluster.access;
 import com.google.common.collect.Lists;
 import com.google.common.hash.Hashing;
 import io.gramme.cluster.catalog.Catalog;
+import io.gramme.cluster.catalog.Horizon;
+import io.gramme.cluster.catalog.Totals;
 import io.gramme.core.causality.Dot;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Pasts;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.causality.VersionVector;
-import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.model.Payload;
+import io.gramme.core.model.PersistentMap;
 import io.gramme.core.model.Value;
 import io.gramme.core.model.Value.Attribute;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,30 +24,37 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * The stored versions of all users, grants and levels. Concurrent changes of an entry stay as
  * siblings, and only what all of them allow is allowed. The next change replaces the versions that
- * its node has seen. A removed entry stays as a tombstone, so that older data cannot bring it back.
+ * its node has seen. A removed entry stays as a tombstone until a {@link Horizon} replaces it, so
+ * that older data cannot bring it back.
  *
  * <p>Versions are not merged into one with a joined vector. Nodes that merge in different orders
  * would store different permissions under equal vectors.
+ *
+ * @param byName the entries of each name; the levels and the horizon have the empty one
+ * @param users those that exist, with their grants
+ * @param horizons the concurrent ones, which keep versions by their dots. All apply: a user that
+ *     was added again after one does not supersede the tombstone that another may keep
  */
-public record AccessEntries(Map<AccessKey, Siblings> entries)
+public record AccessEntries(
+    PersistentMap<String, UserEntries> byName,
+    PersistentMap<String, User> users,
+    List<Horizon> horizons,
+    Totals totals)
     implements Catalog<AccessEntries, AccessEntry> {
 
-  public static final AccessEntries EMPTY = new AccessEntries(Map.of());
+  public static final AccessEntries EMPTY =
+      new AccessEntries(PersistentMap.empty(), PersistentMap.empty(), List.of(), Totals.NONE);
 
   /** The highest number of users, and of grants that apply to them. */
-  static final int MAX_ENTRIES = 10_000;
+  public static final int MAX_ENTRIES = 10_000;
 
-  /** The highest number of bytes in memory, about, that all entries take, also removed ones. */
+  /** The highest number of bytes in memory, about, that these take. */
   static final long MAX_BYTES = 16 * 1024 * 1024;
-
-  /** The part of {@link #MAX_BYTES} for removed entries: some 30,000. */
-  static final long MAX_REMOVED_BYTES = MAX_BYTES / 2;
 
   /** Starts of nodes that a vector remembers. A shorter one may leave an old version as sibling. */
   private static final int MAX_VECTOR_ENTRIES = Pasts.MAX_ENTRIES;
@@ -57,13 +66,17 @@ public record AccessEntries(Map<AccessKey, Siblings> entries)
   private static final long BYTES_PER_VERSION = 100;
   private static final long BYTES_PER_VECTOR_ENTRY = 40;
 
-  public AccessEntries {
-    entries = Map.copyOf(entries);
-  }
-
   /** The versions of an entry; none if it never existed. */
   Siblings at(AccessKey key) {
-    return entries.getOrDefault(key, Siblings.NONE);
+    return entriesOf(key).at(key);
+  }
+
+  private UserEntries entriesOf(AccessKey key) {
+    return byName.getOrDefault(key.user(), UserEntries.NONE);
+  }
+
+  private Stream<Map.Entry<AccessKey, Siblings>> entries() {
+    return byName.values().stream().flatMap(each -> each.entries().entrySet().stream());
   }
 
   /** Whether an entry has one version with this content. */
@@ -72,13 +85,14 @@ public record AccessEntries(Map<AccessKey, Siblings> entries)
     return versions.size() == 1 && versions.get(0).payload().equals(payload);
   }
 
-  /** All entries, the levels last: a node has to know the users before it rejects others. */
+  /**
+   * All entries. A node must know the users before the horizon removes their former versions, and
+   * before the levels reject others.
+   */
   @Override
   public List<AccessEntry> encoded() {
     return Lists.transform(
-        entries.entrySet().stream()
-            .sorted(Map.Entry.<AccessKey, Siblings>comparingByKey().reversed())
-            .toList(),
+        entries().sorted(Map.Entry.<AccessKey, Siblings>comparingByKey().reversed()).toList(),
         each -> AccessEntry.of(each.getKey(), each.getValue()));
   }
 
@@ -89,7 +103,7 @@ public record AccessEntries(Map<AccessKey, Siblings> entries)
    */
   Siblings changed(AccessKey key, Payload payload, Dot dot, ChangeId id, HybridTime now) {
     Siblings before = at(key);
-    HybridTime time = HybridTime.latest(now, before.latestTime().next());
+    HybridTime time = now.atLeastAfter(before.latestTime()).atLeastAfter(horizonTime());
     VersionVector past = id.dot().map(it -> before.seen().with(it, time)).orElse(before.seen());
     return Siblings.of(new Version(dot, time, pruned(past), payload));
   }
@@ -116,7 +130,50 @@ public record AccessEntries(Map<AccessKey, Siblings> entries)
   /** Whether an entry of another node has a version that this node lacks. */
   private boolean wants(AccessKey key, Siblings others) {
     Siblings mine = at(key);
-    return !mine.merge(others).hasSameVersionsAs(mine);
+    return !mine.merge(rest(key, others)).hasSameVersionsAs(mine);
+  }
+
+  /** The versions that the horizons leave. */
+  private Siblings rest(AccessKey key, Siblings siblings) {
+    if (key.user().isEmpty()) return siblings;
+    return new Siblings(siblings.versions().stream().filter(this::remains).toList());
+  }
+
+  private boolean remains(Version version) {
+    return horizons.stream().noneMatch(it -> it.removes(hashOf(version), version.time()));
+  }
+
+  private HybridTime horizonTime() {
+    return horizons.stream().map(Horizon::time).reduce(HybridTime.ZERO, HybridTime::latest);
+  }
+
+  private static long hashOf(Version version) {
+    return Hashing.farmHashFingerprint64()
+        .newHasher()
+        .putLong(version.dot().writerId())
+        .putLong(version.dot().counter())
+        .hash()
+        .asLong();
+  }
+
+  /** The content of a horizon, unless it would free too little. */
+  Optional<Payload> horizonAt(HybridTime time, long minBytes) {
+    if (totals.removedBytes() < minBytes || time.compareTo(horizonTime()) <= 0)
+      return Optional.empty();
+    Set<Long> kept = new HashSet<>();
+    long freed = 0;
+    for (Map.Entry<AccessKey, Siblings> each : entries().toList()) {
+      AccessKey key = each.getKey();
+      if (key.user().isEmpty()) continue;
+      if (entriesOf(key).isObsolete(key, it -> it.latestTime().compareTo(time) < 0))
+        freed += bytesOf(key, each.getValue());
+      else
+        for (Version version : each.getValue().versions())
+          if (version.time().compareTo(time) < 0) kept.add(hashOf(version));
+    }
+    return freed < minBytes
+        ? Optional.empty()
+        : Optional.of(EntryValue.of(new Horizon(time, kept)));
   }
 
   @Override
@@ -126,49 +183,53 @@ public record AccessEntries(Map<AccessKey, Siblings> entries)
 
   /** The entries of both. The order in which changes arrive does not matter. */
   AccessEntries merge(Map<AccessKey, Siblings> others) {
-    Map<AccessKey, Siblings> all = new HashMap<>(entries);
-    others.forEach((key, siblings) -> all.merge(key, siblings, Siblings::merge));
-    return new AccessEntries(all);
+    AccessEntries all = this;
+    if (others.containsKey(AccessKey.HORIZON)) all = beyond(others.get(AccessKey.HORIZON));
+    for (Map.Entry<AccessKey, Siblings> each : others.entrySet())
+      all = all.merge(each.getKey(), each.getValue());
+    return all;
   }
 
-  /** Whether the entries exceed a limit. */
+  /** What remains after the own horizons and these. */
+  private AccessEntries beyond(Siblings others) {
+    List<Horizon> now =
+        at(AccessKey.HORIZON)
+            .merge(others)
+            .values()
+            .map(version -> EntryValue.horizon((Value) version.payload()))
+            .toList();
+    if (now.equals(horizons)) return this;
+    AccessEntries all = new AccessEntries(EMPTY.byName, EMPTY.users, now, Totals.NONE);
+    for (Map.Entry<AccessKey, Siblings> each : entries().toList())
+      all = all.merge(each.getKey(), each.getValue());
+    return all;
+  }
+
+  private AccessEntries merge(AccessKey key, Siblings others) {
+    Siblings rest = rest(key, others);
+    if (rest.isEmpty()) return this;
+    UserEntries before = entriesOf(key);
+    UserEntries now = before.with(key, at(key).merge(rest));
+    return new AccessEntries(
+        byName.with(key.user(), now),
+        now.user().map(it -> users.with(key.user(), it)).orElseGet(() -> users.without(key.user())),
+        horizons,
+        totals.minus(before.totals()).plus(now.totals()));
+  }
+
+  /** Whether the entries in use exceed a limit. */
   boolean isFull() {
-    return inUse() > MAX_ENTRIES || bytes(key -> true) > MAX_BYTES;
-  }
-
-  /** The grants of a removed user do not count, because no command can remove them. */
-  private long inUse() {
-    return catalog().users().values().stream().mapToLong(user -> 1 + user.grants().size()).sum();
+    return totals.count() > MAX_ENTRIES || totals.bytes() > MAX_BYTES;
   }
 
   /** The names of the users that exist. */
   public SortedSet<String> userNames() {
-    return new TreeSet<>(catalog().users().keySet());
+    return new TreeSet<>(users.keySet());
   }
 
-  /** Whether removed entries leave room for one. An entry that exists takes hardly more room. */
+  /** Whether recent removals leave room for an entry. One that exists takes hardly more room. */
   boolean hasRoomFor(AccessKey key) {
-    return !at(key).isEmpty() || bytes(this::isRemoved) <= MAX_REMOVED_BYTES;
-  }
-
-  /** Whether an entry allows nothing. This includes the grants of a removed user. */
-  private boolean isRemoved(AccessKey key) {
-    return key.isUser() ? at(key).isDeleted() : permissions(key).isEmpty();
-  }
-
-  /** The name of a removed user, which can be used again; empty if there is none. */
-  Optional<String> removedName() {
-    return entries.entrySet().stream()
-        .filter(each -> each.getKey().isUser() && each.getValue().isDeleted())
-        .map(each -> each.getKey().user())
-        .min(String::compareTo);
-  }
-
-  private long bytes(Predicate<AccessKey> condition) {
-    return entries.entrySet().stream()
-        .filter(each -> condition.test(each.getKey()))
-        .mapToLong(each -> bytesOf(each.getKey(), each.getValue()))
-        .sum();
+    return !at(key).isEmpty() || !totals.hasTooManyRemovals();
   }
 
   /** The memory that an entry takes, about. */
@@ -186,38 +247,11 @@ public record AccessEntries(Map<AccessKey, Siblings> entries)
   /** A hash that is equal for equal versions, on every JVM and in any order. */
   @Override
   public long digest() {
-    long digest = 0;
-    for (Map.Entry<AccessKey, Siblings> each : entries.entrySet()) {
-      ByteWriter out = ByteWriter.growing(64);
-      out.writeText(each.getKey().user()).writeText(each.getKey().scope());
-      for (Version version : each.getValue().versions())
-        out.writeLong(version.dot().writerId()).writeLong(version.dot().counter());
-      digest ^= Hashing.farmHashFingerprint64().hashBytes(out.toByteArray()).asLong();
-    }
-    return digest;
+    return totals.digest();
   }
 
-  /** What the entries allow. */
+  /** What the entries allow. It takes constant time. */
   public AccessCatalog catalog() {
-    if (entries.isEmpty()) return AccessCatalog.EMPTY;
-    Map<String, User> users = new HashMap<>();
-    Map<String, Map<GrantScope, Set<Permission>>> grants = new HashMap<>();
-    entries.forEach(
-        (key, siblings) -> {
-          if (key.isUser()) {
-            user(key.user()).ifPresent(user -> users.put(user.name(), user));
-          } else if (!key.equals(AccessKey.LEVELS)) {
-            Set<Permission> permissions = permissions(key);
-            GrantScope.parse(key.scope())
-                .filter(scope -> !permissions.isEmpty())
-                .ifPresent(
-                    scope ->
-                        grants
-                            .computeIfAbsent(key.user(), name -> new HashMap<>())
-                            .put(scope, permissions));
-          }
-        });
-    users.replaceAll((name, user) -> user.withGrants(grants.getOrDefault(name, Map.of())));
     Siblings levels = at(AccessKey.LEVELS);
     return new AccessCatalog(
         merged(levels, EntryValue::levels, SecurityLevels::stricter).orElse(SecurityLevels.NONE),
@@ -225,26 +259,18 @@ public record AccessEntries(Map<AccessKey, Siblings> entries)
         users);
   }
 
-  /** A user without its grants; empty if a version removes it. */
+  /** A user with its grants; empty if a version removes it. */
   Optional<User> user(String name) {
-    return merged(at(AccessKey.ofUser(name)), value -> EntryValue.user(name, value), User::both);
-  }
-
-  /** The permissions of a grant that belong to the current user with its name. */
-  private Set<Permission> permissions(AccessKey key) {
-    Optional<Grant> grant = merged(at(key), EntryValue::grant, Grant::both);
-    boolean isCurrent =
-        grant.isPresent()
-            && user(key.user()).filter(user -> user.id() == grant.get().userId()).isPresent();
-    return isCurrent ? grant.get().permissions() : Set.of();
+    return Optional.ofNullable(users.get(name));
   }
 
   /** The permissions that were granted on exactly this scope and still apply. */
   Set<Permission> permissions(String user, GrantScope on) {
-    return permissions(AccessKey.ofGrant(user, on));
+    return user(user).map(it -> it.grants().get(on)).orElse(Set.of());
   }
 
-  private static <T> Optional<T> merged(
+  /** What all versions allow; empty if one of them is a tombstone. */
+  static <T> Optional<T> merged(
       Siblings siblings, Function<Value, T> read, BinaryOperator<T> both) {
     List<Version> versions = siblings.versions();
     if (versions.stream().anyMatch(Version::isTombstone)) return Optional.empty();

@@ -6,8 +6,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.gramme.cluster.catalog.CatalogKeeper;
 import io.gramme.cluster.catalog.CatalogKeeper.Outcome;
 import io.gramme.cluster.catalog.CatalogRules;
+import io.gramme.cluster.catalog.Horizon;
 import io.gramme.core.causality.Dot;
 import io.gramme.core.causality.HybridClock;
+import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Deadline;
 import io.gramme.core.model.NodeId;
@@ -60,6 +62,11 @@ public final class AccessKeeper
     /** Whether a majority may have changed the catalog without this node. */
     void behindChanged(boolean isBehind);
 
+    /** Whether the node may store and send what version 0.6.0 cannot read. */
+    default boolean writesFormat6() {
+      return false;
+    }
+
     /** The node may use this catalog from now on. */
     void published(AccessCatalog catalog);
   }
@@ -79,6 +86,7 @@ public final class AccessKeeper
 
   private final HybridClock clock;
   private final LongSupplier writerIds;
+  private final Listener listener;
 
   /** New after each read of the journal: a restored journal may lack dots that peers have seen. */
   private long writerId;
@@ -88,6 +96,7 @@ public final class AccessKeeper
   private AccessKeeper(Dependencies dependencies) {
     clock = dependencies.clock();
     writerIds = dependencies.writerIds();
+    listener = dependencies.listener();
   }
 
   public static Behavior<CatalogKeeper.Command> create(Dependencies dependencies) {
@@ -95,6 +104,7 @@ public final class AccessKeeper
         new AccessKeeper(dependencies),
         new CatalogKeeper.Dependencies<>(
             dependencies.self(),
+            dependencies.clock(),
             dependencies.isDiskFull(),
             dependencies.isJournalWhole(),
             dependencies.listener()::behindChanged,
@@ -160,6 +170,18 @@ public final class AccessKeeper
                 + AccessEntries.MAX_ENTRIES
                 + " users and grants is reached: remove some first")
         : new Write<>(AccessEntry.of(key, changed));
+  }
+
+  @Override
+  public Optional<AccessEntry> horizon(AccessEntries entries, HybridTime time) {
+    if (!listener.writesFormat6()) return Optional.empty();
+    AccessKey key = AccessKey.HORIZON;
+    return entries
+        .horizonAt(time, Horizon.MIN_BYTES)
+        .map(
+            it ->
+                entries.changed(key, it, new Dot(writerId, ++lastDot), ChangeId.NONE, clock.now()))
+        .map(versions -> AccessEntry.of(key, versions));
   }
 
   private static Decision<AccessEntry> rejected(String reason) {

@@ -1,5 +1,7 @@
 package io.gramme.cluster.access;
 
+import io.gramme.cluster.catalog.Horizon;
+import io.gramme.core.causality.HybridTime;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Network;
 import io.gramme.core.model.Value;
@@ -105,6 +107,17 @@ final class EntryValue {
     Set<Permission> permissions = EnumSet.noneOf(Permission.class);
     entry.texts("permission").forEach(it -> Permission.parse(it).ifPresent(permissions::add));
     return new Grant(entry.id("user"), permissions);
+  }
+
+  static Value of(Horizon horizon) {
+    return new Value(
+        FORMAT,
+        List.of(new Attribute("time", HEX.toHexDigits(horizon.time().packed()))),
+        Blob.wrap(horizon.keptBytes()));
+  }
+
+  static Horizon horizon(Value value) {
+    return Horizon.of(new HybridTime(new EntryValue(value).id("time")), value.data().bytes());
   }
 
   private long id(String name) {

@@ -6,6 +6,7 @@ import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.model.Network;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.model.PersistentMap;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,7 @@ public record User(
   public User {
     from = List.copyOf(from);
     secrets = List.copyOf(secrets);
-    grants = Map.copyOf(grants);
+    grants = PersistentMap.copyOf(grants);
   }
 
   /**
@@ -141,7 +142,15 @@ public record User(
     return new User(name, id, from, secrets, password, now);
   }
 
+  /** This user with exactly these permissions on a scope. */
+  User withGrant(GrantScope on, Set<Permission> permissions) {
+    PersistentMap<GrantScope, Set<Permission>> all = PersistentMap.copyOf(grants);
+    return withGrants(permissions.isEmpty() ? all.without(on) : all.with(on, permissions));
+  }
+
+  /** A user with many grants has one for each bucket, so the search begins with the exact scope. */
   boolean may(Permission permission, GrantScope on) {
+    if (grants.getOrDefault(on, Set.of()).contains(permission)) return true;
     for (Map.Entry<GrantScope, Set<Permission>> grant : grants.entrySet())
       if (grant.getValue().contains(permission) && grant.getKey().covers(on)) return true;
     return false;

@@ -2,23 +2,25 @@ package io.gramme.cluster.buckets;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
-import com.google.common.hash.Hashing;
+import com.google.common.collect.Sets;
 import io.gramme.cluster.catalog.Catalog;
+import io.gramme.cluster.catalog.Totals;
 import io.gramme.core.causality.HybridTime;
-import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.index.Declarations;
-import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Excerpt;
+import io.gramme.core.model.PersistentMap;
 import io.gramme.documents.RestoreMark;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,7 +54,7 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
 
   static final Scope OF_RESTORE_MARK = Scope.ofType(Bucket.DEFAULT_TYPE);
 
-  public static final BucketCatalog EMPTY = new BucketCatalog(Map.of());
+  public static final BucketCatalog EMPTY = new BucketCatalog(EntryTable.EMPTY);
 
   private static final Comparator<Map.Entry<Scope, Entry>> TYPES_FIRST =
       Comparator.<Map.Entry<Scope, Entry>, Boolean>comparing(each -> !each.getKey().isType())
@@ -123,6 +125,7 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
     }
   }
 
+  private final EntryTable table;
   private final Map<Scope, Entry> entries;
 
   /** Each request needs the effective properties, and their computation takes microseconds. */
@@ -130,17 +133,62 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
 
   private final boolean hasConsistentTypes;
   private final ChangeFeeds feeds;
+  private final Declarations declarations;
+
+  /** Each type with an entry, and each bucket with an {@code n_val}, with what decides its N. */
+  private final PersistentMap<Scope, OwnReplicas> ownReplicas;
+
   private final RestoreMark restoreMark;
 
-  private BucketCatalog(Map<Scope, Entry> entries) {
-    this.entries = Map.copyOf(entries);
-    hasConsistentTypes =
-        entries.keySet().stream().anyMatch(scope -> scope.isType() && isConsistent(scope.type()));
-    feeds = new ChangeFeeds(entries);
+  private record OwnReplicas(Optional<Object> stored, boolean isConsistent) {}
+
+  /** The catalog of a table without entries. */
+  private BucketCatalog(EntryTable table) {
+    this.table = table;
+    entries = table.entries();
+    hasConsistentTypes = false;
+    feeds = ChangeFeeds.NONE;
+    declarations = Declarations.NONE;
+    ownReplicas = PersistentMap.empty();
+    restoreMark = RestoreMark.NONE;
+  }
+
+  /** A catalog with one other entry. It shares all else with the former one. */
+  private BucketCatalog(BucketCatalog before, Scope scope, Entry entry) {
+    table = before.table.with(scope, entry);
+    entries = table.entries();
+    Map<String, Object> values = entry.values();
+    boolean isConsistent = scope.isType() && BucketProperties.isConsistent(values);
+    hasConsistentTypes = before.hasConsistentTypes || isConsistent;
+    feeds = before.feeds.with(scope, values);
+    declarations = declarationsAfter(before, scope);
+    ownReplicas =
+        scope.isType() || values.containsKey(REPLICAS)
+            ? before.ownReplicas.with(
+                scope, new OwnReplicas(Optional.ofNullable(values.get(REPLICAS)), isConsistent))
+            : before.ownReplicas.without(scope);
     restoreMark =
         valuesAt(OF_RESTORE_MARK).get(RESTORE_MARK) instanceof String text
             ? RestoreMark.parse(text).orElse(RestoreMark.NONE)
             : RestoreMark.NONE;
+  }
+
+  private Declarations declarationsAfter(BucketCatalog before, Scope changed) {
+    Declarations all = before.declarations;
+    if (indexesAt(changed).saysSameAs(before.indexesAt(changed))) return all;
+    List<Scope> scopes = new ArrayList<>(List.of(changed));
+    if (changed.isType())
+      for (Declarations.Owner owner : all.byOwner().keySet())
+        if (owner.type().equals(changed.type()))
+          scopes.add(new Scope(owner.type(), owner.bucket()));
+    for (Scope scope : scopes) {
+      Declarations.Owner owner = new Declarations.Owner(scope.type(), scope.bucket());
+      all =
+          indexesAt(scope).hasAny()
+              ? all.with(owner, indexesAt(scope).above(indexesBelow(scope)))
+              : all.without(owner);
+    }
+    return all;
   }
 
   /** How far a restore into the ring is. It takes constant time. */
@@ -213,6 +261,11 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
     return feeds.hasTags();
   }
 
+  /** Whether no feed has changed between an earlier catalog and this one. It may err with no. */
+  public boolean hasSameFeedsAs(BucketCatalog before) {
+    return feeds == before.feeds;
+  }
+
   /** Whether the replicas of a bucket log its changes. */
   public boolean hasFeed(Bucket bucket) {
     return hasFeeds() && feedOf(bucket).isPresent();
@@ -232,13 +285,7 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
 
   /** The indexes on fields of all types and buckets. */
   public Declarations declarations() {
-    Map<Declarations.Owner, FieldIndexes> all = new HashMap<>();
-    for (Scope scope : entries.keySet())
-      if (indexesAt(scope).hasAny())
-        all.put(
-            new Declarations.Owner(scope.type(), scope.bucket()),
-            indexesAt(scope).above(indexesBelow(scope)));
-    return new Declarations(all);
+    return declarations;
   }
 
   /** The number of replicas of a bucket's keys, or 1 if its type does not exist. */
@@ -249,7 +296,7 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
   /** The highest number of replicas of any bucket. */
   public int maxReplicas() {
     int max = replicas(Scope.ofType(Bucket.DEFAULT_TYPE));
-    for (Scope scope : entries.keySet()) max = Math.max(max, replicas(scope));
+    for (Scope scope : scopesWithReplicas()) max = Math.max(max, replicas(scope));
     return max;
   }
 
@@ -258,11 +305,21 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
     return raisedSince(before).findAny().isPresent();
   }
 
+  /** Whether the types, and the replicas of all buckets, are those of another catalog. */
+  public boolean hasSameReplicasAs(BucketCatalog other) {
+    return ownReplicas.equals(other.ownReplicas);
+  }
+
+  /** The types with an entry, and the buckets whose replicas can differ from their type. */
+  Set<Scope> scopesWithReplicas() {
+    return ownReplicas.keySet();
+  }
+
   /** The scopes whose changed entry has more replicas than they had in an earlier catalog. */
   Stream<Scope> raisedSince(BucketCatalog before) {
-    return entries.entrySet().stream()
-        .filter(each -> !each.getValue().equals(before.entries.get(each.getKey())))
-        .map(Map.Entry::getKey)
+    if (hasSameReplicasAs(before)) return Stream.empty();
+    return Sets.union(scopesWithReplicas(), before.scopesWithReplicas()).stream()
+        .filter(scope -> !Objects.equals(ownReplicas.get(scope), before.ownReplicas.get(scope)))
         .filter(scope -> replicas(scope) > before.replicas(scope));
   }
 
@@ -301,21 +358,24 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
   /** The names of all types that exist. */
   public SortedSet<String> types() {
     SortedSet<String> types = new TreeSet<>(List.of(Bucket.DEFAULT_TYPE, SIBLINGS_TYPE));
-    for (Scope scope : entries.keySet()) if (scope.isType()) types.add(scope.type());
+    for (Scope scope : scopesWithReplicas()) if (scope.isType()) types.add(scope.type());
     return types;
   }
 
-  /** All entries: types first, because their buckets need them, then the latest changes. */
+  /** The horizon, then the types, because their buckets need them, then the latest changes. */
   @Override
   public List<PlacedEntry> encoded() {
     return Lists.transform(
-        entries.entrySet().stream().sorted(TYPES_FIRST).toList(),
+        Stream.concat(
+                table.ofHorizon().stream().map(it -> Map.entry(EntryTable.OF_HORIZON, it)),
+                entries.entrySet().stream().sorted(TYPES_FIRST))
+            .toList(),
         each -> PlacedEntry.of(each.getKey(), each.getValue()));
   }
 
   /** The entry that results when a client changes some values. */
   public Entry changed(Scope scope, Map<String, Object> change, HybridTime now, String author) {
-    HybridTime time = HybridTime.latest(now, timeAt(scope).next());
+    HybridTime time = now.atLeastAfter(timeAt(scope)).atLeastAfter(table.horizon().time());
     Map<String, Object> set =
         indexesAt(scope)
             .toStore(
@@ -329,7 +389,7 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
 
   /** The entry that removes all values of a scope. */
   public Entry reset(Scope scope, HybridTime now, String author) {
-    HybridTime time = HybridTime.latest(now, timeAt(scope).next());
+    HybridTime time = now.atLeastAfter(timeAt(scope)).atLeastAfter(table.horizon().time());
     Map<String, Object> tag = feeds.tagOfReset(scope, time, author);
     return new Entry(
         time, author, tag, Optional.of(PropertyTimes.replacingAll(tag.keySet(), time)));
@@ -339,17 +399,20 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
   @Override
   public List<PlacedEntry> wanted(List<PlacedEntry> others) {
     List<PlacedEntry> wanted = new ArrayList<>();
-    for (PlacedEntry other : others) {
-      Entry own = entries.get(other.scope());
-      Entry merged = own == null ? other.entry() : PropertyTimes.merge(own, other.entry());
-      if (merged != own) wanted.add(PlacedEntry.of(other.scope(), merged));
-    }
+    for (PlacedEntry other : others)
+      table
+          .wanted(other.scope(), other.entry())
+          .ifPresent(merged -> wanted.add(PlacedEntry.of(other.scope(), merged)));
     return wanted;
   }
 
   /** This catalog with an entry, merged with its own for the scope. */
   public BucketCatalog with(Scope scope, Entry entry) {
-    return with(Map.of(scope, entry));
+    Optional<Entry> merged = table.wanted(scope, entry);
+    if (merged.isEmpty()) return this;
+    return scope.equals(EntryTable.OF_HORIZON)
+        ? new BucketCatalog(EntryTable.beyond(entry)).with(entries)
+        : new BucketCatalog(this, scope, merged.get());
   }
 
   @Override
@@ -359,41 +422,47 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
     return with(latest);
   }
 
-  /** This catalog merged with some entries. */
+  /** This catalog merged with some entries. Types are first: buckets inherit their indexes. */
   public BucketCatalog with(Map<Scope, Entry> others) {
-    Map<Scope, Entry> all = new HashMap<>(entries);
-    others.forEach((scope, entry) -> all.merge(scope, entry, PropertyTimes::merge));
-    return new BucketCatalog(all);
+    BucketCatalog all = this;
+    for (boolean isType : List.of(true, false))
+      for (Map.Entry<Scope, Entry> each : others.entrySet())
+        if (each.getKey().isType() == isType) all = all.with(each.getKey(), each.getValue());
+    return all;
   }
 
   /**
-   * Whether an entry would exceed a limit of the catalog. An entry that shrinks the catalog never
-   * does.
+   * The entry of a horizon, unless it would free too little. It keeps the resets on which the id of
+   * a feed depends.
+   */
+  Optional<PlacedEntry> horizonAt(HybridTime time, String author, long minBytes) {
+    return table
+        .horizonAt(time, author, minBytes, feeds::needsEntryOf)
+        .map(entry -> PlacedEntry.of(EntryTable.OF_HORIZON, entry));
+  }
+
+  /**
+   * Whether an entry would exceed a limit of the properties in use. An entry that shrinks the
+   * catalog never does.
    */
   public boolean isFullFor(Scope scope, Entry entry) {
-    Map<Scope, Entry> next = Map.of(scope, entry);
-    Map<Scope, Entry> before =
-        entries.containsKey(scope) ? Map.of(scope, entries.get(scope)) : Map.of();
-    long more = inUse(next) - inUse(before);
-    long growth = bytes(next) - bytes(before);
-    return more > 0 && inUse(entries) + more > MAX_ENTRIES
-        || growth > 0 && bytes(entries) + growth > MAX_BYTES;
+    Totals more = growth(scope, entry);
+    Totals next = table.totals().plus(more);
+    return more.count() > 0 && next.count() > MAX_ENTRIES
+        || more.bytes() > 0 && next.bytes() > MAX_BYTES;
   }
 
-  /**
-   * A bucket without values stays in the catalog, because other nodes may lack the reset. It is not
-   * in use.
-   */
-  private static long inUse(Map<Scope, Entry> some) {
-    return some.entrySet().stream()
-        .filter(each -> each.getKey().isType() || !ChangeFeeds.isReset(each.getValue().values()))
-        .count();
+  /** Whether recent removals leave no room for the entry of a bucket without properties. */
+  boolean hasTooManyResetsFor(Scope scope, Entry entry) {
+    Totals more = growth(scope, entry);
+    return table.totals().hasTooManyRemovals()
+        && !scope.isType()
+        && table.totalsAt(scope).count() == 0
+        && more.bytes() + more.removedBytes() > 0;
   }
 
-  private static long bytes(Map<Scope, Entry> some) {
-    return some.entrySet().stream()
-        .mapToLong(each -> bytesOf(each.getKey(), each.getValue()))
-        .sum();
+  private Totals growth(Scope scope, Entry entry) {
+    return EntryTable.totalsOf(scope, entry).minus(table.totalsAt(scope));
   }
 
   /** The memory that an entry and its scope take, about. */
@@ -407,18 +476,7 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
    */
   @Override
   public long digest() {
-    long digest = 0;
-    for (Map.Entry<Scope, Entry> each : entries.entrySet()) {
-      byte[] bytes =
-          ByteWriter.growing(64)
-              .writeText(each.getKey().type())
-              .writeBlob(each.getKey().bucket())
-              .writeLong(each.getValue().time().packed())
-              .writeText(each.getValue().author())
-              .toByteArray();
-      digest ^= Hashing.farmHashFingerprint64().hashBytes(bytes).asLong();
-    }
-    return digest;
+    return table.totals().digest();
   }
 
   /** A bucket of a consistent type can have values from an ordinary type that lost the name. */
@@ -432,7 +490,11 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
 
   private PropertyTimes timesAt(Scope scope) {
     Entry entry = entries.get(scope);
-    if (entry == null) return PropertyTimes.NONE;
+    // A later horizon keeps this bucket, so the entry itself must bar the values of former ones.
+    if (entry == null)
+      return scope.isType()
+          ? PropertyTimes.NONE
+          : PropertyTimes.replacingAll(Set.of(), table.horizon().time());
     return entry
         .times()
         .orElseGet(() -> PropertyTimes.replacingAll(entry.values().keySet(), entry.time()));
@@ -457,7 +519,7 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof BucketCatalog catalog && entries.equals(catalog.entries);
+    return other instanceof BucketCatalog catalog && table.equals(catalog.table);
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.catalog.CatalogKeeper;
 import io.gramme.cluster.catalog.CatalogKeeper.Outcome;
 import io.gramme.cluster.catalog.CatalogRules;
+import io.gramme.cluster.catalog.Horizon;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.model.Deadline;
@@ -15,6 +16,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.documents.RestoreMark;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -84,6 +86,9 @@ public final class BucketKeeper
   /** The change would exceed the limits of the catalog. */
   public record CatalogFull() implements Outcome {}
 
+  /** Recent resets leave no room for a further bucket. */
+  public record TooManyResets() implements Outcome {}
+
   /** The change would displace the removal of an index that an unreachable member may lack. */
   public record TooManyRemovals() implements Outcome {}
 
@@ -108,6 +113,11 @@ public final class BucketKeeper
     /** Whether a majority may have changed the catalog without this node. */
     void behindChanged(boolean isBehind);
 
+    /** Whether the node may store and send what version 0.6.0 cannot read. */
+    default boolean writesFormat6() {
+      return false;
+    }
+
     /** See {@link CatalogRules#onStored}. */
     void stored(BucketCatalog catalog);
 
@@ -128,6 +138,7 @@ public final class BucketKeeper
         new BucketKeeper(dependencies),
         new CatalogKeeper.Dependencies<>(
             dependencies.self(),
+            dependencies.clock(),
             dependencies.isDiskFull(),
             dependencies.isJournalWhole(),
             dependencies.listener()::behindChanged,
@@ -181,9 +192,17 @@ public final class BucketKeeper
   }
 
   private static Decision<PlacedEntry> decide(BucketCatalog catalog, Scope scope, Entry entry) {
+    if (catalog.hasTooManyResetsFor(scope, entry)) return new Reject<>(new TooManyResets());
     return catalog.isFullFor(scope, entry)
         ? new Reject<>(new CatalogFull())
         : new Write<>(PlacedEntry.of(scope, entry));
+  }
+
+  @Override
+  public Optional<PlacedEntry> horizon(BucketCatalog catalog, HybridTime time) {
+    return listener.writesFormat6()
+        ? catalog.horizonAt(time, self, Horizon.MIN_BYTES)
+        : Optional.empty();
   }
 
   @Override

@@ -3,9 +3,9 @@ package io.gramme.cluster.buckets;
 import static io.gramme.cluster.buckets.BucketProperties.CHANGES;
 
 import com.google.common.hash.Hashing;
-import io.gramme.cluster.buckets.BucketCatalog.Entry;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.core.causality.HybridTime;
+import io.gramme.core.model.PersistentMap;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -65,18 +65,32 @@ public final class ChangeFeeds {
     }
   }
 
-  private final Map<Scope, Setting> settings = new HashMap<>();
-  private final boolean hasAny;
-  private final boolean hasTags;
+  static final ChangeFeeds NONE = new ChangeFeeds(PersistentMap.empty(), 0, 0);
 
-  ChangeFeeds(Map<Scope, Entry> entries) {
-    entries.forEach(
-        (scope, entry) -> {
-          Setting setting = Setting.of(entry.values());
-          if (!setting.equals(Setting.NONE)) settings.put(scope, setting);
-        });
-    hasAny = settings.values().stream().anyMatch(each -> each.state() == State.ON);
-    hasTags = settings.values().stream().anyMatch(each -> each.tag() != 0);
+  private final PersistentMap<Scope, Setting> settings;
+  private final int turnedOn;
+  private final int tagged;
+
+  private ChangeFeeds(PersistentMap<Scope, Setting> settings, int turnedOn, int tagged) {
+    this.settings = settings;
+    this.turnedOn = turnedOn;
+    this.tagged = tagged;
+  }
+
+  /** The feeds after the values of an entry have changed; this object if they are the same. */
+  ChangeFeeds with(Scope scope, Map<String, Object> stored) {
+    Setting before = settingOf(scope);
+    Setting now = Setting.of(stored);
+    if (now.equals(before)) return this;
+    return new ChangeFeeds(
+        settings.with(scope, now),
+        turnedOn + Boolean.compare(now.state() == State.ON, before.state() == State.ON),
+        tagged + Boolean.compare(now.tag() != 0, before.tag() != 0));
+  }
+
+  /** Whether the id of a running feed depends on the entry of a scope. */
+  boolean needsEntryOf(Scope scope) {
+    return settingOf(scope).tag() != 0 && idOf(scope).isPresent();
   }
 
   /** The stored values of an entry without the tag, and without a property that has no effect. */
@@ -94,11 +108,11 @@ public final class ChangeFeeds {
   }
 
   boolean hasAny() {
-    return hasAny;
+    return turnedOn > 0;
   }
 
   boolean hasTags() {
-    return hasTags;
+    return tagged > 0;
   }
 
   /** The id of the feed of a type or bucket; empty if it has none. */
@@ -122,7 +136,7 @@ public final class ChangeFeeds {
   /** The values that a reset leaves. The bucket keeps its id only if its feed continues. */
   Map<String, Object> tagOfReset(Scope scope, HybridTime time, String author) {
     Setting own = settingOf(scope);
-    if (!hasTags || own.state() == State.INHERITED) return tag(own.tag());
+    if (!hasTags() || own.state() == State.INHERITED) return tag(own.tag());
     Setting type = settingOf(Scope.ofType(scope.type()));
     boolean continues = own.state() == State.ON && type.state() == State.ON;
     return tag(continues ? own.tag() ^ type.tag() : newTag(scope, time, author));

@@ -1,5 +1,6 @@
 package io.gramme.cluster.buckets;
 
+import com.google.common.collect.Sets;
 import com.google.common.hash.Hashing;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +34,7 @@ public record FilledReplicas(Map<Scope, Integer> counts) {
     Map<Scope, Integer> counts = new HashMap<>();
     for (String type : catalog.types())
       counts.put(Scope.ofType(type), count(Scope.ofType(type), catalog, raised));
-    for (Scope scope : catalog.entries().keySet()) {
+    for (Scope scope : Sets.union(catalog.scopesWithReplicas(), raised.former().keySet())) {
       int count = count(scope, catalog, raised);
       if (count != counts.getOrDefault(Scope.ofType(scope.type()), count)) counts.put(scope, count);
     }

@@ -1,5 +1,6 @@
 package io.gramme.cluster.buckets;
 
+import com.google.common.collect.Sets;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import java.time.Duration;
 import java.util.HashMap;
@@ -37,7 +38,8 @@ public record RaisedReplicas(Map<Scope, Integer> former) {
    */
   public static RaisedReplicas since(FilledReplicas stored, BucketCatalog now) {
     Map<Scope, Integer> former = new HashMap<>();
-    for (Scope scope : now.entries().keySet()) addIfRaised(former, scope, stored, now);
+    for (Scope scope : Sets.union(now.entries().keySet(), stored.counts().keySet()))
+      addIfRaised(former, scope, stored, now);
     for (String type : now.types()) addIfRaised(former, Scope.ofType(type), stored, now);
     Map<Scope, Integer> all = Map.copyOf(former);
     // A type stands for those of its buckets that have the same number.

@@ -1,6 +1,7 @@
 package io.gramme.cluster.buckets;
 
 import com.fasterxml.jackson.core.JsonPointer;
+import com.google.common.collect.Maps;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.index.IndexName;
@@ -56,6 +57,15 @@ public record StoredIndexes(Map<String, Object> values) {
   /** Whether the entry says anything about indexes. */
   boolean hasAny() {
     return values.containsKey(BucketProperties.INDEXES) || hasSingleOnes();
+  }
+
+  /** Whether two entries store the same about indexes. */
+  boolean saysSameAs(StoredIndexes other) {
+    return ofIndexes().equals(other.ofIndexes());
+  }
+
+  private Map<String, Object> ofIndexes() {
+    return Maps.filterKeys(values, name -> isSingle(name) || name.equals(BucketProperties.INDEXES));
   }
 
   /**

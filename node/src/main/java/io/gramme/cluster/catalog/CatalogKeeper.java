@@ -3,6 +3,7 @@ package io.gramme.cluster.catalog;
 import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.liveness.RunningClock;
+import io.gramme.core.causality.HybridClock;
 import io.gramme.core.model.JournalError;
 import io.gramme.core.model.NodeId;
 import io.gramme.platform.wire.ControlMessage;
@@ -99,6 +100,9 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
     long round();
   }
 
+  /** It is time to look for old removals. */
+  public record HorizonDue() implements Command {}
+
   private record GossipDue() implements Command {}
 
   private record TimeoutPassed(long round) implements Command {}
@@ -131,6 +135,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
       "this node is cut off from most members, or was a moment ago; it may lack their changes, and they may lack its own until both merge";
 
   private static final Duration GOSSIP_EVERY = Duration.ofSeconds(1);
+  private static final Duration HORIZON_EVERY = Duration.ofMinutes(1);
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   /** The time for a peer to store a page. */
@@ -158,6 +163,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
    */
   public record Dependencies<S>(
       NodeId self,
+      HybridClock clock,
       BooleanSupplier isDiskFull,
       boolean isJournalWhole,
       Consumer<Boolean> behind,
@@ -182,6 +188,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
 
   private Completeness completeness;
   private final CatchUp catchUp = new CatchUp();
+  private final Agreements agreements = new Agreements();
   private long seenStalledNanos = RunningClock.OF_PROCESS.stalledNanos();
 
   public static <C extends Change, S extends Catalog<S, E>, E> Behavior<Command> create(
@@ -251,6 +258,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
         .onCommand(Compare.class, this::onCompare)
         .onCommand(Entries.class, this::onEntries)
         .onCommand(EntriesStored.class, this::onEntriesStored)
+        .onCommand(HorizonDue.class, this::onHorizonDue)
         .onCommand(GossipDue.class, this::onGossipDue)
         .onCommand(TimeoutPassed.class, this::onTimeoutPassed)
         .onCommand(PeersMissing.class, this::onPeersMissing)
@@ -278,6 +286,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   private void onRecovered(S catalog) {
     rules.onRecovered();
     timers.startTimerWithFixedDelay(new GossipDue(), GOSSIP_EVERY);
+    timers.startTimerWithFixedDelay(new HorizonDue(), HORIZON_EVERY);
     pending.rounds().forEach(round -> await(round, TIMEOUT));
     transfers.rounds().forEach(round -> await(round, PAGE_TIMEOUT));
     awaitConfirmation();
@@ -405,8 +414,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
       transfers
           .begin(compare.replyTo().<Entries<E>>unsafeUpcast(), catalog::encoded)
           .ifPresent(this::send);
-    else if (catchUp.isBehind() && !compare.partial())
-      sender(compare).ifPresent(peer -> follow(it -> it.onEqualCatalog(peer)));
+    else if (!compare.partial()) sender(compare).ifPresent(this::onEqualCatalog);
     if (compare.waiting()) compare.replyTo().unsafeUpcast().tell(digest(catalog, false));
     if (completeness.isComplete()) return Effect().none();
     return apply(
@@ -417,6 +425,11 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
                     completeness.onDigest(
                         peer, compare.digest(), compare.partial(), catalog.digest()))
             .orElse(completeness));
+  }
+
+  private void onEqualCatalog(NodeId peer) {
+    agreements.onEqualCatalog(peer, dependencies.clock().now().millis());
+    if (catchUp.isBehind()) follow(it -> it.onEqualCatalog(peer));
   }
 
   /** The message has no id, in any version. */
@@ -431,6 +444,16 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   private void send(CatalogTransfers.Page<ActorRef<Entries<E>>, E> page) {
     page.to().tell(rules.entries(page.entries(), dependencies.self(), page.round()));
     await(page.round(), PAGE_TIMEOUT);
+  }
+
+  /** The peers receive the horizon when they compare. */
+  private Effect<Adopted<E>, S> onHorizonDue(S catalog, HorizonDue due) {
+    if (!completeness.isComplete() || dependencies.isDiskFull().getAsBoolean())
+      return Effect().none();
+    Optional<E> horizon =
+        rules.horizon(catalog, agreements.settledTime(dependencies.clock().now().millis()));
+    if (horizon.isEmpty()) return Effect().none();
+    return Effect().persist(rules.adopted(List.of(horizon.get()))).thenRun(this::publish);
   }
 
   private Effect<Adopted<E>, S> onGossipDue(S catalog, GossipDue due) {
@@ -486,6 +509,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
 
   private Effect<Adopted<E>, S> onRingKnown(S catalog, RingKnown ring) {
     follow(it -> it.onRing(ring.others()));
+    agreements.onRing(ring.others());
     boolean isFirst = !completeness.hasRing();
     apply(catalog, completeness.onRing(ring.others(), catalog.digest()));
     if (isFirst && isWaiting()) {

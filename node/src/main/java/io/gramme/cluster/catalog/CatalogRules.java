@@ -1,8 +1,10 @@
 package io.gramme.cluster.catalog;
 
 import io.gramme.cluster.liveness.Peers;
+import io.gramme.core.causality.HybridTime;
 import io.gramme.core.model.NodeId;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -44,6 +46,12 @@ public interface CatalogRules<C extends CatalogKeeper.Change, S extends Catalog<
   Class<C> changes();
 
   Decision<E> decide(S catalog, C change, Status status);
+
+  /**
+   * The entry of a {@link Horizon} at a time. Empty if it would free too little, or if a member
+   * could not read it.
+   */
+  Optional<E> horizon(S catalog, HybridTime time);
 
   /** Runs after each read of the journal. */
   default void onRecovered() {}

@@ -2,6 +2,7 @@ package io.gramme.core.index;
 
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
+import io.gramme.core.model.PersistentMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedSet;
@@ -38,7 +39,15 @@ public record Declarations(Map<Declarations.Owner, FieldIndexes> byOwner) {
   }
 
   public Declarations {
-    byOwner = Map.copyOf(byOwner);
+    byOwner = PersistentMap.copyOf(byOwner);
+  }
+
+  public Declarations with(Owner owner, FieldIndexes indexes) {
+    return new Declarations(PersistentMap.copyOf(byOwner).with(owner, indexes));
+  }
+
+  public Declarations without(Owner owner) {
+    return new Declarations(PersistentMap.copyOf(byOwner).without(owner));
   }
 
   /** The declarations in effect. */
@@ -54,9 +63,12 @@ public record Declarations(Map<Declarations.Owner, FieldIndexes> byOwner) {
 
   /** The types and buckets whose own declarations differ. */
   public SortedSet<Owner> differingFrom(Declarations other) {
-    SortedSet<Owner> owners = new TreeSet<>(byOwner.keySet());
-    owners.addAll(other.byOwner.keySet());
-    owners.removeIf(it -> Objects.equals(byOwner.get(it), other.byOwner.get(it)));
+    SortedSet<Owner> owners = new TreeSet<>();
+    byOwner.forEach(
+        (owner, indexes) -> {
+          if (!Objects.equals(indexes, other.byOwner.get(owner))) owners.add(owner);
+        });
+    for (Owner owner : other.byOwner.keySet()) if (!byOwner.containsKey(owner)) owners.add(owner);
     return owners;
   }
 }

@@ -213,8 +213,10 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
   }
 
   private Behavior<Command> onBucketsChanged(BucketsChanged message) {
+    boolean hasSameReplicas = catalog.filter(message.catalog()::hasSameReplicasAs).isPresent();
     catalog = Optional.of(message.catalog());
     sessions.onCatalog(message.catalog(), dependencies.filledFile()::read);
+    if (hasSameReplicas) return this;
     publish();
     dependencies.filledFile().store(filled);
     return this;

@@ -26,6 +26,8 @@ public interface Buckets {
     EXISTS,
     /** The properties of all buckets would exceed their limit. Nothing was changed. */
     TOO_MANY,
+    /** The resets of the last day leave no room for a further bucket. Nothing was changed. */
+    TOO_MANY_RESETS,
     /** The removal of a further index needs all members. Nothing was changed. */
     TOO_MANY_REMOVALS,
     /** The journal cannot encode the change. Nothing was changed. */
@@ -70,6 +72,9 @@ public interface Buckets {
    * The buckets that have properties of their own, also without keys, each with these properties.
    */
   Map<Bucket, Map<String, Object>> ownProperties();
+
+  /** The properties that are set for a bucket itself. */
+  Map<String, Object> ownProperties(Bucket bucket);
 
   /** The names of all types. */
   SortedSet<String> types();

@@ -97,6 +97,11 @@ public final class GossipedBuckets implements Buckets {
   }
 
   @Override
+  public Map<String, Object> ownProperties(Bucket bucket) {
+    return catalog().ownProperties(Scope.of(bucket));
+  }
+
+  @Override
   public int members() {
     return view.ring().orElseThrow().version().members().size();
   }
@@ -168,6 +173,7 @@ public final class GossipedBuckets implements Buckets {
                 return Changed.TIMED_OUT;
               if (outcome instanceof BucketKeeper.TypeExists) return Changed.EXISTS;
               if (outcome instanceof BucketKeeper.TooManyRemovals) return Changed.TOO_MANY_REMOVALS;
+              if (outcome instanceof BucketKeeper.TooManyResets) return Changed.TOO_MANY_RESETS;
               if (outcome instanceof BucketKeeper.CatalogFull) return Changed.TOO_MANY;
               return changed((CatalogKeeper.NotStored) outcome);
             });

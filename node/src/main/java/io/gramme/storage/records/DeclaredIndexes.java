@@ -76,6 +76,10 @@ public final class DeclaredIndexes {
   private final AtomicReference<Optional<Declarations>> wanted =
       new AtomicReference<>(Optional.empty());
 
+  /** The last argument of {@link #follow}, which most changes of the catalog repeat. */
+  private final AtomicReference<Declarations> followed =
+      new AtomicReference<>(new Declarations(Map.of()));
+
   /** Builds take turns, so that a large bucket does not delay a small one. */
   private volatile Owner lastTurn = new Owner("", Blob.EMPTY);
 
@@ -115,6 +119,7 @@ public final class DeclaredIndexes {
 
   /** Sets the declarations that the next slice adopts. The call never waits. */
   public void follow(Declarations declarations) {
+    if (followed.getAndSet(declarations) == declarations && damaged.isEmpty()) return;
     // During a change, the request for it is still present.
     boolean isStored = wanted.get().isEmpty() && declarations.equals(state.declarations());
     if (!isStored || !damaged.isEmpty()) wanted.set(Optional.of(declarations));

@@ -168,7 +168,7 @@ class AccessEntriesProperties {
     Siblings first =
         AccessEntries.EMPTY.changed(
             key, new Tombstone(), new Dot(1, 1), ChangeId.NONE, HybridTime.ZERO);
-    AccessEntries entries = new AccessEntries(Map.of(key, first));
+    AccessEntries entries = AccessEntries.EMPTY.merge(Map.of(key, first));
     for (int i = 1; i <= 100; i++) {
       Siblings next =
           entries.changed(
@@ -398,7 +398,7 @@ class AccessEntriesProperties {
   @Example
   void acceptsNamesOfRemovedUsersWhenTheirLimitIsReached() {
     Map<AccessKey, Siblings> all = new HashMap<>();
-    for (int i = 0; i < 20_000; i++) {
+    for (int i = 0; i < 30_000; i++) {
       AccessKey user = AccessKey.ofUser("removed" + i);
       AccessKey grant = AccessKey.ofGrant("removed" + i, GrantScope.ANY);
       all.put(user, only(user, new Tombstone(), 2 * i + 1));
@@ -410,8 +410,7 @@ class AccessEntriesProperties {
         .isInstanceOfSatisfying(
             AccessChange.Refused.class,
             refused ->
-                assertThat(refused.reason())
-                    .contains("use the name of a removed user again, for example removed0"));
+                assertThat(refused.reason()).contains("a removal frees its room after a day"));
     assertThat(decision(full, "removed0")).isInstanceOf(AccessChange.Write.class);
   }
 

@@ -17,10 +17,14 @@ import io.gramme.cluster.catalog.CatalogKeeper.PeersChanged;
 import io.gramme.cluster.catalog.CatalogKeeper.RingKnown;
 import io.gramme.cluster.catalog.CatalogKeeper.Unconfirmed;
 import io.gramme.cluster.liveness.Peers;
+import io.gramme.core.causality.Dot;
 import io.gramme.core.causality.HybridClock;
+import io.gramme.core.causality.HybridTime;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.model.Tombstone;
 import io.gramme.platform.wire.ShippedConfig;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -63,6 +67,8 @@ class AccessKeeperTest {
   private final ManualTime time = ManualTime.get(kit.system());
   private final BlockingQueue<AccessCatalog> published = new LinkedBlockingQueue<>();
   private final BlockingQueue<CatalogKeeper.Command> received = new LinkedBlockingQueue<>();
+  private final AtomicLong millis = new AtomicLong(1_000);
+  private volatile boolean writesFormat6;
   private final AtomicLong writerIds = new AtomicLong();
   private final TestProbe<CatalogKeeper.Outcome> operator = kit.createTestProbe();
   private final TestProbe<Entries> asker = kit.createTestProbe();
@@ -230,6 +236,42 @@ class AccessKeeperTest {
   }
 
   @Test
+  void replacesOldRemovalsOnlyInFormat6AfterAllMembersHaveAgreed() {
+    ActorRef<CatalogKeeper.Command> keeper = startAlone();
+    List<AccessEntry> removed = new ArrayList<>();
+    for (int i = 1; i <= 5_000; i++) {
+      AccessKey key = AccessKey.ofUser("user" + i);
+      removed.add(
+          AccessEntry.of(
+              key,
+              AccessEntries.EMPTY.changed(
+                  key, new Tombstone(), new Dot(9, i), ChangeId.NONE, HybridTime.ZERO)));
+    }
+    keeper.tell(new PeersChanged(bob(false)));
+    keeper.tell(new Entries(removed, BOB, 1));
+    millis.set(Duration.ofDays(2).toMillis());
+    assertThat(entriesAfterHorizonDue(keeper)).as("without format 6").isEqualTo(5_000);
+
+    keeper.tell(new RingKnown(Set.of(BOB)));
+    writesFormat6 = true;
+    assertThat(entriesAfterHorizonDue(keeper)).as("while a member is away").isEqualTo(5_000);
+
+    keeper.tell(new Compare(AccessEntries.EMPTY.with(removed).digest(), asker.getRef()));
+    assertThat(entriesAfterHorizonDue(keeper)).isEqualTo(1);
+    kit.stop(keeper);
+    keeper = start(true);
+    keeper.tell(new Entries(removed, BOB, 2));
+    assertThat(entriesAfterHorizonDue(keeper)).as("after a restart").isEqualTo(1);
+  }
+
+  private int entriesAfterHorizonDue(ActorRef<CatalogKeeper.Command> keeper) {
+    TestProbe<Entries> peer = kit.createTestProbe();
+    keeper.tell(new CatalogKeeper.HorizonDue());
+    keeper.tell(new Compare(1, peer.getRef()));
+    return peer.receiveMessage(Duration.ofSeconds(30)).entries().size();
+  }
+
+  @Test
   void rejectsChangeOfNodeWithoutRing() {
     ActorRef<CatalogKeeper.Command> keeper = start(true);
     change(keeper, ADD_SHOP);
@@ -283,13 +325,18 @@ class AccessKeeperTest {
         AccessKeeper.create(
             new AccessKeeper.Dependencies(
                 ANN,
-                new HybridClock(() -> 1_000, 1_000),
+                new HybridClock(millis::get, 1_000),
                 writerIds::incrementAndGet,
                 () -> false,
                 isJournalWhole,
                 new AccessKeeper.Listener() {
                   @Override
                   public void behindChanged(boolean isBehind) {}
+
+                  @Override
+                  public boolean writesFormat6() {
+                    return writesFormat6;
+                  }
 
                   @Override
                   public void published(AccessCatalog now) {
