@@ -28,6 +28,16 @@ public final class NoBulk implements BulkRecords {
       CompletableFuture.completedStage(Optional.empty());
 
   @Override
+  public boolean canWalk() {
+    return false;
+  }
+
+  @Override
+  public CompletionStage<Optional<Names>> walk(Walk walk) {
+    return CompletableFuture.completedStage(Optional.empty());
+  }
+
+  @Override
   public Quorum readQuorum(Bucket bucket) {
     return Quorum.QUORUM;
   }

@@ -262,13 +262,13 @@ class RedisConcurrencyTest {
     assertThat(
             other.calls(
                 "KEYS s:*",
-                "SCAN 0 MATCH s:* TYPE string COUNT 1",
+                "SCAN 0 MATCH s:[13] TYPE string COUNT 1",
                 "KEYS *[23]",
                 "KEYS t",
                 "KEYS \377*",
                 "DBSIZE"))
         .containsExactly(
-            "*[s:1, s:2, s:3]", "*[0, *[s:1, s:2]]", "*[s:2, s:3]", "*[t]", "*[\377\377]", ":6");
+            "*[s:1, s:2, s:3]", "*[0, *[s:1]]", "*[s:2, s:3]", "*[t]", "*[\377\377]", ":6");
   }
 
   @Test

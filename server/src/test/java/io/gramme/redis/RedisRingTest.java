@@ -93,6 +93,34 @@ class RedisRingTest {
   }
 
   @Test
+  void scanContinuesAtAnyNodeWhileAMemberLeavesAndReturns() throws Exception {
+    List<String> names = IntStream.range(0, 450).mapToObj(i -> "walked:" + i).toList();
+    try (RedisConnection redis = ring.connectRedis(0)) {
+      String values = " " + String.join(" 1 ", names) + " 1 walked:gone 1";
+      LocalRing.until(() -> redis.call("MSET" + values).equals("+OK"));
+      assertThat(redis.call("DEL walked:gone")).isEqualTo(":1");
+      LocalRing.until(() -> !redis.call("SCAN 0").startsWith("*[0,"));
+    }
+    List<String> found = new ArrayList<>();
+    String cursor = "0";
+    int pages = 0;
+    do {
+      try (RedisConnection redis = ring.connectRedis(pages % 3)) {
+        if (pages == 1) ring.stop(3);
+        List<String> page =
+            List.of(redis.call("SCAN " + cursor + " MATCH walked:*").split("[*\\[\\], ]+"));
+        assertThat(page).hasSizeLessThanOrEqualTo(102).first().isEqualTo("");
+        cursor = page.get(1);
+        found.addAll(page.subList(2, page.size()));
+      } finally {
+        if (pages++ == 1) ring.start(3);
+      }
+    } while (!cursor.equals("0"));
+    ring.awaitSettled();
+    assertThat(found).containsExactlyInAnyOrderElementsOf(names);
+  }
+
+  @Test
   void closesThePortOfNodeThatIsCutOffAndOpensItAgain() throws Exception {
     try (RedisConnection majority = ring.connectRedis(0);
         RedisConnection minority = ring.connectRedis(1)) {

@@ -1,5 +1,7 @@
 package io.gramme.redis.keys;
 
+import io.gramme.service.bulk.BulkRecords;
+import java.util.function.Predicate;
 import io.gramme.api.limits.Limits;
 import io.gramme.api.query.ClientQuery;
 import io.gramme.api.query.QueryFields;
@@ -36,21 +38,29 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * The commands that concern all keys of a database. Each reads a query of {@code $key} page by
- * page, and is complete or fails. An instance runs once.
+ * The commands that concern all keys of a database. {@code SCAN} reads one page of a walk. The
+ * others read a query of {@code $key} page by page, and are complete or fail. An instance runs once.
  */
 public final class Scan {
 
   static final int MAX_NAMES = 100_000;
 
+  /** A round of a majority costs about as much as this number of keys, so no page visits fewer. */
+  private static final int MIN_COUNT = 100;
+
+  private static final int MAX_COUNT = 10_000;
+
   private static final Reply TOO_MANY =
       Reply.refused(
           Reason.LIMIT,
-          "a scan returns at most "
+          "one reply has at most "
               + MAX_NAMES
               + " names and "
               + Batch.MAX_REPLY_BYTES
-              + " bytes; use a pattern with a longer prefix");
+              + " bytes; use a pattern with a longer prefix, or SCAN once no node has version 0.6");
+  private static final Reply NO_MAJORITY =
+      Failures.tryAgain("too few replicas have responded; the same cursor continues the scan");
+  private static final List<Reply> NO_TYPE = List.of(new Reply.Status("none"));
   private static final Reply.Failure TIMED_OUT =
       Failures.tryAgain("the scan has not ended in time (gramme.http.max-timeout)");
 
@@ -80,7 +90,7 @@ public final class Scan {
 
   /** The range can include the first name after the prefix, which no pattern with it matches. */
   private static ClientQuery query(Bucket bucket, Blob prefix) {
-    byte[] start = Arrays.copyOf(prefix.bytes(), Math.min(prefix.size(), Key.MAX_NAME_BYTES));
+    byte[] start = asName(prefix).bytes();
     int last = start.length - 1;
     while (last >= 0 && start[last] == -1) last--;
     TermRange range = TermRange.ALL_KEYS;
@@ -96,18 +106,42 @@ public final class Scan {
         false);
   }
 
-  /** {@code SCAN}. */
+  private static Blob asName(Blob prefix) {
+    return Blob.wrap(Arrays.copyOf(prefix.bytes(), Math.min(prefix.size(), Key.MAX_NAME_BYTES)));
+  }
+
+  /** {@code SCAN}. Beside a node of 0.6.0 it has one page, which is right after any cursor. */
   public static CompletionStage<Reply> scan(Command command, Database database)
       throws CommandException {
-    ScanOptions.requireCursor(command, 1);
-    return names(ScanOptions.parse(command, 2, true), database, ScanOptions::page);
+    long cursor = ScanOptions.requireCursor(command, 1);
+    ScanOptions options = ScanOptions.parse(command, 2, true);
+    BulkRecords bulk = database.services().bulk();
+    if (!bulk.canWalk()) return names(options, database, ScanOptions::page);
+    Blob prefix = asName(options.pattern().prefix());
+    int count = (int) Math.max(MIN_COUNT, Math.min(options.count(), MAX_COUNT));
+    return bulk.walk(new BulkRecords.Walk(database.bucket(), prefix, cursor, count))
+        .thenCompose(
+            names ->
+                names
+                    .map(it -> new Scan(database, prefix).page(it, options))
+                    .orElse(CompletableFuture.completedStage(NO_MAJORITY)));
+  }
+
+  private CompletionStage<Reply> page(BulkRecords.Names names, ScanOptions options) {
+    return select(names.present(), options)
+        .thenCompose(
+            error ->
+                error.isPresent()
+                    ? now(error)
+                    : selectByRead(matching(names.doubtful(), options), options))
+        .thenApply(error -> error.orElseGet(() -> ScanOptions.page(names.cursor(), found)));
   }
 
   /** {@code KEYS}. */
   public static CompletionStage<Reply> keys(Command command, Database database)
       throws CommandException {
     return names(
-        new ScanOptions(Glob.of(command.word(1)), Optional.empty()), database, Reply.Array::new);
+        new ScanOptions(Glob.of(command.word(1)), Optional.empty(), 1), database, Reply.Array::new);
   }
 
   /** {@code DBSIZE}. It holds no names, so their number has no limit. */
@@ -177,9 +211,20 @@ public final class Scan {
   }
 
   private CompletionStage<Optional<Reply>> select(List<Blob> page, ScanOptions options) {
-    List<Blob> names = page.stream().filter(options.pattern()::matches).toList();
-    if (options.type().isEmpty()) return now(keep(names));
-    List<Reply> wanted = List.of(new Reply.Status(options.type().get()));
+    List<Blob> names = matching(page, options);
+    return options.type().isEmpty() ? now(keep(names)) : selectByRead(names, options);
+  }
+
+  private static List<Blob> matching(List<Blob> names, ScanOptions options) {
+    return names.stream().filter(options.pattern()::matches).toList();
+  }
+
+  private CompletionStage<Optional<Reply>> selectByRead(List<Blob> names, ScanOptions options) {
+    if (names.isEmpty()) return now(Optional.empty());
+    Predicate<List<Reply>> isWanted =
+        type ->
+            !type.equals(NO_TYPE)
+                && options.type().map(it -> type.equals(List.of(new Reply.Status(it)))).orElse(true);
     return runEach("TYPE", names)
         .thenApply(
             types ->
@@ -188,7 +233,7 @@ public final class Scan {
                         () ->
                             keep(
                                 IntStream.range(0, names.size())
-                                    .filter(i -> types.get(i).all().equals(wanted))
+                                    .filter(i -> isWanted.test(types.get(i).all()))
                                     .mapToObj(names::get)
                                     .toList())));
   }

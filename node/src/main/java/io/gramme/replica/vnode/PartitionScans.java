@@ -1,5 +1,6 @@
 package io.gramme.replica.vnode;
 
+import io.gramme.replica.vnode.protocol.SliceProtocol.ReadSlice;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.platform.stats.Metric;
@@ -89,6 +90,14 @@ final class PartitionScans {
         range.bucket().type(),
         range.bucket().name(),
         isVerified -> new RangeReader(range).read(store, node.id(), isVerified));
+  }
+
+  void onReadSlice(ReadSlice slice) {
+    scan(
+        slice,
+        slice.bucket().type(),
+        slice.bucket().name(),
+        isVerified -> new SliceReader(slice, node.nowMillis()).read(store, node.id(), isVerified));
   }
 
   private void scan(Command command, String type, Blob bucket, Function<Boolean, Reply> reading) {

@@ -1,5 +1,6 @@
 package io.gramme.replica.vnode;
 
+import io.gramme.replica.vnode.protocol.SliceProtocol.ReadSlice;
 import io.gramme.core.model.Blob;
 import io.gramme.platform.stats.Metric;
 import io.gramme.reactor.VnodeExecutor;
@@ -149,6 +150,7 @@ public final class Vnode extends AbstractBehavior<Command> {
         .onMessage(ListNames.class, by(scans::onListNames))
         .onMessage(FindKeys.class, by(scans::onFindKeys))
         .onMessage(ReadRange.class, by(scans::onReadRange))
+        .onMessage(ReadSlice.class, by(scans::onReadSlice))
         .build();
   }
 

@@ -1,5 +1,7 @@
 package io.gramme.service.bulk;
 
+import io.gramme.replica.vnode.protocol.SliceProtocol.SliceRead;
+import io.gramme.replica.vnode.protocol.SliceProtocol.ReadSlice;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.cluster.buckets.FilledReplicas;
@@ -196,6 +198,42 @@ public final class BulkReads {
                                 node.ring().partitions(),
                                 it,
                                 stored -> asRead(stored).isDeleted()))));
+  }
+
+  /**
+   * The request for a slice of a walk. It needs no time of this node.
+   *
+   * @param callback receives the slice once; empty without a majority
+   */
+  static Optional<Coordinators.Run> ofSlice(
+      Situation node, BulkRecords.Walk walk, CursorPage.Ask ask, Consumer<Optional<Slice>> callback) {
+    return node.catalog()
+        .of(walk.bucket())
+        .map(it -> new BulkReads(node, walk.bucket(), it).slice(walk.prefix(), ask, callback));
+  }
+
+  private Coordinators.Run slice(
+      Blob prefix, CursorPage.Ask ask, Consumer<Optional<Slice>> callback) {
+    ReplicaSet replicas = replicasOf(ask.partition());
+    return request(
+        List.of(majorityOf(replicas)),
+        ReadSlice.MAX_NAME_BYTES,
+        (request, part) ->
+            new ReadSlice(
+                request.numberOf(part),
+                ask.partition(),
+                replicas.stamp(),
+                bucket,
+                prefix,
+                ask.from(),
+                ask.limit(),
+                request.deadlineMillis(),
+                request.replies()),
+        responses ->
+            callback.accept(
+                Optional.of(responses.get(0).stream().map(SliceRead.class::cast).toList())
+                    .filter(it -> !it.isEmpty())
+                    .map(it -> Slice.of(bucket, it))));
   }
 
   private Coordinators.Run range(

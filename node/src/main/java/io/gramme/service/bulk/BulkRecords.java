@@ -33,6 +33,30 @@ public interface BulkRecords {
    */
   record Deleted(int keys, Range rest, boolean isCertain) {}
 
+  /**
+   * A page of a walk through the keys of a bucket. The walk names each key that exists during all
+   * of it, at whichever nodes it continues.
+   *
+   * @param prefix the beginning of the wanted names, no longer than a name
+   * @param cursor 0 to start, or that of the page before; not negative
+   * @param count the number of keys that the page visits at most, unless they share a place
+   */
+  record Walk(Bucket bucket, Blob prefix, long cursor, int count) {}
+
+  /**
+   * The result of a {@link Walk}.
+   *
+   * @param doubtful keys whose replicas differ, so that each needs a read
+   * @param cursor below 2^52; 0 after the last page
+   */
+  record Names(List<Blob> present, List<Blob> doubtful, long cursor) {}
+
+  /** Whether all members can serve a {@link #walk}. */
+  boolean canWalk();
+
+  /** The next page; empty if its first partition has no majority. */
+  CompletionStage<Optional<Names>> walk(Walk walk);
+
   /** The primaries that must confirm a key of a bucket, also in a read of its own. */
   Quorum readQuorum(Bucket bucket);
 

@@ -1,5 +1,6 @@
 package io.gramme.service.bulk;
 
+import io.gramme.replica.vnode.protocol.SliceProtocol.SliceRead;
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.vnode.protocol.RangeProtocol.RangeRead;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.KeyRead;
@@ -56,7 +57,7 @@ final class BulkRound {
   private static boolean counts(Reply reply) {
     return reply instanceof KeyRead read
         ? read.isVerified() || !read.siblings().isEmpty()
-        : reply instanceof RangeRead;
+        : reply instanceof RangeRead || reply instanceof SliceRead;
   }
 
   /** A node is suspected or down. */

@@ -1,5 +1,7 @@
 package io.gramme.service.bulk;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
 import com.google.common.collect.Lists;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.liveness.Peers;
@@ -41,6 +43,15 @@ public final class CoordinatedBulk implements BulkRecords {
 
   /** What a read has returned must not reach a replica after a later delete is reaped. */
   private static final Duration CONFIRMATION = Duration.ofSeconds(15);
+
+  /**
+   * The iterators of clients end at the first error, so a page of a walk outlasts a change of the
+   * ring. It begins no read after this time.
+   */
+  private static final Duration LAST_SLICE = Duration.ofSeconds(2);
+
+  private static final Executor AFTER_PAUSE =
+      CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
 
   private final NodeId self;
   private final NodeView view;
@@ -196,6 +207,45 @@ public final class CoordinatedBulk implements BulkRecords {
                   ? merge(deletion, lastBatchNanos)
                   : CompletableFuture.completedStage(deletion.result(isStored));
             });
+  }
+
+  @Override
+  public boolean canWalk() {
+    return view.writesFormat6();
+  }
+
+  @Override
+  public CompletionStage<Optional<Names>> walk(Walk walk) {
+    long lastNanos = System.nanoTime() + LAST_SLICE.toNanos();
+    return view.ring()
+        .map(it -> fill(new CursorPage(it.partitions(), walk.cursor(), walk.count()), walk, lastNanos))
+        .orElse(CompletableFuture.completedStage(Optional.empty()));
+  }
+
+  private CompletionStage<Optional<Names>> fill(CursorPage page, Walk walk, long lastNanos) {
+    List<CursorPage.Ask> asks = page.asks();
+    boolean isLate = System.nanoTime() - lastNanos > 0;
+    if (asks.isEmpty() || isLate)
+      return CompletableFuture.completedStage(
+          Optional.of(page.page()).filter(any -> asks.isEmpty() || page.hasAdvanced()));
+    Optional<BulkReads.Situation> node = situation();
+    List<CompletableFuture<Optional<Slice>>> slices =
+        asks.stream().map(ask -> slice(node, walk, ask)).toList();
+    return CompletableFuture.allOf(slices.toArray(CompletableFuture[]::new))
+        .thenCompose(
+            all ->
+                page.onRead(slices.stream().map(CompletableFuture::join).toList())
+                    ? fill(page, walk, lastNanos)
+                    : CompletableFuture.completedStage(page)
+                        .thenComposeAsync(same -> fill(same, walk, lastNanos), AFTER_PAUSE));
+  }
+
+  private CompletableFuture<Optional<Slice>> slice(
+      Optional<BulkReads.Situation> node, Walk walk, CursorPage.Ask ask) {
+    CompletableFuture<Optional<Slice>> slice = new CompletableFuture<>();
+    node.flatMap(it -> BulkReads.ofSlice(it, walk, ask, slice::complete))
+        .ifPresentOrElse(coordinators::tell, () -> slice.complete(Optional.empty()));
+    return slice;
   }
 
   private Optional<BulkReads> reads(Bucket bucket) {

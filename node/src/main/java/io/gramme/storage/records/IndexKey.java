@@ -25,18 +25,24 @@ record IndexKey(int partition, int replicas, long keyHash, Key key) {
 
   /** The lower bound of the entries of a leaf, inclusive. */
   static byte[] firstOf(int partition, int replicas, TreeShape shape, int leaf) {
-    return EntryKind.INDEX
-        .begin(partition)
-        .writeByte(replicas)
-        .writeLong(shape.minHashOf(leaf))
-        .toByteArray();
+    return firstOf(partition, replicas, shape.minHashOf(leaf));
+  }
+
+  /** The lower bound of the entries of a tree from a hash on, inclusive. */
+  static byte[] firstOf(int partition, int replicas, long keyHash) {
+    return EntryKind.INDEX.begin(partition).writeByte(replicas).writeLong(keyHash).toByteArray();
   }
 
   /** The upper bound of the entries of a leaf, exclusive. */
   static byte[] endOf(int partition, int replicas, TreeShape shape, int leaf) {
     return leaf + 1 < shape.leaves()
         ? firstOf(partition, replicas, shape, leaf + 1)
-        : EntryKind.INDEX.begin(partition).writeByte(replicas + 1).toByteArray();
+        : endOf(partition, replicas);
+  }
+
+  /** The upper bound of the entries of a tree, exclusive. */
+  static byte[] endOf(int partition, int replicas) {
+    return EntryKind.INDEX.begin(partition).writeByte(replicas + 1).toByteArray();
   }
 
   /**

@@ -255,6 +255,12 @@ public final class Store {
     return reading(() -> entries.leaf(replicas, leaf));
   }
 
+  /** See {@link PlaceOrder}. Writes continue meanwhile. Throws like {@link #roots}. */
+  public PlaceOrder.Found keysFrom(long place, Bucket bucket, Blob prefix, int wanted) {
+    List<Integer> counts = List.copyOf(roots().keySet());
+    return reading(() -> new PlaceOrder(entries, bucket, prefix, place).find(counts, wanted));
+  }
+
   /**
    * The number of records that contain only tombstones. The first call counts them. Throws like
    * {@link #roots}.

@@ -1,5 +1,8 @@
 package io.gramme.platform.wire;
 
+import io.gramme.replica.vnode.protocol.SliceProtocol.SliceEntry;
+import io.gramme.replica.vnode.protocol.SliceProtocol.SliceRead;
+import io.gramme.replica.vnode.protocol.SliceProtocol.ReadSlice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -230,6 +233,9 @@ class WireProtocolTest {
                 new NamesListed(1, ANN, List.of(Blob.utf8("k")), Blob.utf8("l"), false, true),
                 new ReadRange(
                     1, 63, 5, new Bucket("carts", Blob.utf8("b")), Blob.utf8("k"), 300, 2, REPLIES),
+                new ReadSlice(
+                    1, 63, 5, new Bucket("carts", Blob.utf8("b")), Blob.utf8("k"), 300, 7, 2, REPLIES),
+                new SliceRead(1, ANN, List.of(new SliceEntry(Blob.utf8("k"), true, 9)), 300),
                 new RangeRead(
                     1,
                     ANN,

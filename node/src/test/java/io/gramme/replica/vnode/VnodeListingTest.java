@@ -1,5 +1,9 @@
 package io.gramme.replica.vnode;
 
+import io.gramme.core.merkle.HashPlace;
+import io.gramme.replica.vnode.protocol.SliceProtocol.SliceEntry;
+import io.gramme.replica.vnode.protocol.SliceProtocol.SliceRead;
+import io.gramme.replica.vnode.protocol.SliceProtocol.ReadSlice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.core.causality.Dot;
@@ -159,6 +163,46 @@ class VnodeListingTest {
         .containsExactly("k", "l");
     verified.markUnverified(7);
     assertThat(rangeAfter("j")).isInstanceOf(VnodeProtocol.Refused.class);
+  }
+
+  @Test
+  void slicesHaveEachKeyWithThePrefixOnceAndNeedAVerifiedReplica() {
+    for (int i = 0; i < 60; i++) put("default", "b", "k" + i);
+    put("default", "bb", "k1");
+    store(key("default", "b", "k1"), new Tombstone(), true);
+    for (String prefix : List.of("", "k1")) {
+      List<SliceEntry> all = new ArrayList<>();
+      for (long place = 0; place < HashPlace.END; ) {
+        SliceRead slice = (SliceRead) slice(prefix, place);
+        assertThat(slice.entries()).hasSizeLessThanOrEqualTo(3);
+        all.addAll(slice.entries());
+        place = slice.end();
+      }
+      assertThat(all).doesNotHaveDuplicates().hasSize(prefix.isEmpty() ? 60 : 11);
+      assertThat(all).filteredOn(it -> !it.hasValue()).map(it -> it.name().text()).containsExactly("k1");
+    }
+    verified.markUnverified(7);
+    assertThat(slice("", 0)).isInstanceOf(VnodeProtocol.Refused.class);
+  }
+
+  @Test
+  void searchByPlaceReadsAsLittleOfALargeBucketAsBesideIt() {
+    for (int i = 0; i < 500; i++) put("default", "large", "k" + i);
+    for (int i = 0; i < 3; i++) put("default", "small", "k" + i);
+    for (List<String> wanted :
+        List.of(List.of("large", ""), List.of("large", "k49"), List.of("small", ""))) {
+      Bucket bucket = new Bucket("default", Blob.utf8(wanted.get(0)));
+      var found = directory.store(7).keysFrom(0, bucket, Blob.utf8(wanted.get(1)), 10);
+      assertThat(found.byPlace()).hasSizeBetween(3, 11);
+      assertThat(found.work()).isLessThan(40);
+    }
+  }
+
+  private Reply slice(String prefix, long place) {
+    Bucket bucket = new Bucket("default", Blob.utf8("b"));
+    return answerTo(
+        new ReadSlice(
+            1, 7, VnodeProtocol.UNFENCED, bucket, Blob.utf8(prefix), place, 3, NOW + 1, replies.getRef()));
   }
 
   private Reply rangeAfter(String name) {

@@ -1,5 +1,6 @@
 package io.gramme.replica.vnode.protocol;
 
+import io.gramme.replica.vnode.protocol.SliceProtocol.ReadSlice;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
@@ -98,6 +99,24 @@ final class CommandFormats {
                     in.readLong(),
                     new Bucket(in.readText(), in.readBlob()),
                     in.readBlob(),
+                    in.readVarInt(),
+                    deadline,
+                    replyTo)),
+        format(
+            "Z",
+            ReadSlice.class,
+            (it, out) -> {
+              out.writeLong(it.stamp()).writeText(it.bucket().type()).writeBlob(it.bucket().name());
+              out.writeBlob(it.prefix()).writeVarLong(it.from()).writeVarLong(it.limit());
+            },
+            (request, partition, deadline, replyTo, in) ->
+                new ReadSlice(
+                    request,
+                    partition,
+                    in.readLong(),
+                    new Bucket(in.readText(), in.readBlob()),
+                    in.readBlob(),
+                    in.readVarLong(),
                     in.readVarInt(),
                     deadline,
                     replyTo)),

@@ -1,5 +1,7 @@
 package io.gramme.replica.vnode.protocol;
 
+import io.gramme.replica.vnode.protocol.SliceProtocol.SliceEntry;
+import io.gramme.replica.vnode.protocol.SliceProtocol.SliceRead;
 import com.google.common.collect.Iterables;
 import io.gramme.core.causality.LaterWrite;
 import io.gramme.core.causality.ReplicationPolicy;
@@ -136,6 +138,13 @@ final class ReplyFormats {
                 out.writeList(it.entries(), entry -> entry.writeTo(out)).writeBoolean(it.isEnd()),
             (request, from, in) ->
                 new RangeRead(request, from, in.readList(RangeEntry::readFrom), in.readBoolean())),
+        format(
+            "V",
+            SliceRead.class,
+            (it, out) ->
+                out.writeList(it.entries(), entry -> entry.writeTo(out)).writeVarLong(it.end()),
+            (request, from, in) ->
+                new SliceRead(request, from, in.readList(SliceEntry::readFrom), in.readVarLong())),
         format(
             "o",
             Roots.class,
