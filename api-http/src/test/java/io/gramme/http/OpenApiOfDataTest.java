@@ -70,6 +70,7 @@ class OpenApiOfDataTest {
       case ITSELF -> Stream.of("/types/{type}");
       case PROPERTIES -> Stream.of("/types/{type}/props");
       case BUCKETS -> Stream.of("/buckets", "/types/{type}/buckets");
+      case SMALL_BUCKETS -> Stream.of();
     };
   }
 

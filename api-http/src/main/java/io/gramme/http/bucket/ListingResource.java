@@ -4,6 +4,8 @@ import io.gramme.api.buckets.NamePages;
 import io.gramme.api.limits.ByteBudget;
 import io.gramme.api.limits.Limits;
 import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.BucketLine;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
@@ -97,6 +99,23 @@ public final class ListingResource {
             outcome instanceof Page page
                 ? Response.json(200, form.page(page))
                 : refusal((Listing.Refused) outcome));
+  }
+
+  /** {@code GET /types/T/small-buckets?from=BUCKET}: a {@link SmallBucketsPage}. */
+  public DeferredResponse smallBuckets(Request request, String type) {
+    if (!request.isRead()) return DeferredResponse.now(Response.notAllowed(request, METHODS));
+    Blob from = request.query().bytes("from").orElse(Blob.EMPTY);
+    if (from.size() == 0 || from.size() > Bucket.MAX_NAME_BYTES)
+      return DeferredResponse.now(Response.text(400, "from must be the name of a bucket\n"));
+    Position start = new Position(0, new BucketLine(from, BucketLine.Kind.START).toBytes(), true);
+    return DeferredResponse.later(
+        listing.page(
+            new Listing.SmallBuckets(type), start, Listing.MAX_NAMES, limits.defaultTimeout()),
+        outcome ->
+            outcome instanceof Page page && page.next().isWhole()
+                ? Response.json(200, new SmallBucketsPage(page).document())
+                : Response.text(
+                    409, "this list is not available now: query each bucket instead\n"));
   }
 
   private static Optional<Integer> defaultMax() {

@@ -43,7 +43,9 @@ public sealed interface Route {
       /** {@code /types/T/props}. */
       PROPERTIES,
       /** {@code /types/T/buckets}, {@code /buckets} and {@code /riak}. */
-      BUCKETS
+      BUCKETS,
+      /** {@code /types/T/small-buckets}. */
+      SMALL_BUCKETS
     }
   }
 
@@ -129,6 +131,8 @@ public sealed interface Route {
     if (rest.size() == 1) return new OfType(type, OfType.Part.ITSELF);
     String part = rest.get(1).text();
     if (part.equals("buckets")) return belowBuckets(Form.TYPED, type, rest.subList(2, rest.size()));
+    if (part.equals("small-buckets") && rest.size() == 2)
+      return new OfType(type, OfType.Part.SMALL_BUCKETS);
     return part.equals("props") && rest.size() == 2
         ? new OfType(type, OfType.Part.PROPERTIES)
         : new Nothing(true);

@@ -98,6 +98,7 @@ final class DataPermissions {
     return switch (route.part()) {
       case ITSELF, PROPERTIES -> typeProperties(head, on);
       case BUCKETS -> Requirement.of(on, Permission.LIST_BUCKETS);
+      case SMALL_BUCKETS -> Requirement.of(on, Permission.LIST_BUCKETS, Permission.INDEX);
     };
   }
 

@@ -207,22 +207,21 @@ record DataRequest(Request request, Resources to, AuditedRequests audited) {
     return switch (route.part()) {
       case ITSELF -> logged(to.types().one(request, route.type()));
       case PROPERTIES -> logged(to.types().properties(request, route.type()));
-      case BUCKETS -> buckets(route.type());
+      case BUCKETS -> listed(route.type(), () -> buckets(route.type()));
+      case SMALL_BUCKETS ->
+          listed(route.type(), () -> to.listing().smallBuckets(request, route.type()));
     };
   }
 
-  private DeferredResponse buckets(String type) {
+  private DeferredResponse listed(String type, Supplier<DeferredResponse> list) {
     if (!Bucket.isTypeName(type) || to.services().buckets().ofType(type).isEmpty())
       return unknownType(type);
-    return measured(
-        Operation.LIST,
-        type,
-        () ->
-            to.listing()
-                .deferred(
-                    request,
-                    new Listing.BucketNames(type, request.query().has("quorum", "true")),
-                    Map.of()));
+    return measured(Operation.LIST, type, list);
+  }
+
+  private DeferredResponse buckets(String type) {
+    boolean needsQuorum = request.query().has("quorum", "true");
+    return to.listing().deferred(request, new Listing.BucketNames(type, needsQuorum), Map.of());
   }
 
   private DeferredResponse logged(DeferredResponse deferred) {

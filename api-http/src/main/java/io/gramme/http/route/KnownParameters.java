@@ -37,6 +37,7 @@ record KnownParameters(Set<String> names) {
   private static final KnownParameters OF_BATCH = OF_DELETE.without("token");
   private static final KnownParameters OF_LIST = OF_DATA.and("quorum max continuation");
   private static final KnownParameters OF_BUCKETS = OF_LIST.and("buckets");
+  private static final KnownParameters OF_SMALL_BUCKETS = NONE.and("from");
   private static final KnownParameters OF_KEYS = OF_LIST.and("keys");
   private static final KnownParameters OF_BUCKET = OF_KEYS.and("props");
   private static final KnownParameters OF_CHANGES = OF_DATA.and("cursor max wait");
@@ -87,7 +88,11 @@ record KnownParameters(Set<String> names) {
     if (route instanceof Route.OfBucket bucket) return ofBucket(request, bucket.part());
     if (route instanceof Route.OfIndex) return OF_QUERY;
     if (!(route instanceof Route.OfType type)) return OF_DATA;
-    return type.part() == Route.OfType.Part.BUCKETS ? OF_BUCKETS : OF_PROPERTIES;
+    return switch (type.part()) {
+      case ITSELF, PROPERTIES -> OF_PROPERTIES;
+      case BUCKETS -> OF_BUCKETS;
+      case SMALL_BUCKETS -> OF_SMALL_BUCKETS;
+    };
   }
 
   private static KnownParameters ofKey(Request request, Route.OfKey.Content content) {

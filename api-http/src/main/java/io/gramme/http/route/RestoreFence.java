@@ -31,7 +31,7 @@ record RestoreFence(RestoreMark mark) {
     if (route instanceof Route.OfType type)
       return switch (type.part()) {
         case ITSELF, PROPERTIES -> false;
-        case BUCKETS -> true;
+        case BUCKETS, SMALL_BUCKETS -> true;
       };
     if (route instanceof Route.OfBucket bucket)
       return switch (bucket.part()) {

@@ -1,9 +1,9 @@
 package io.gramme.redis.command;
 
-import java.math.BigInteger;
 import io.gramme.core.model.Blob;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.Reply;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

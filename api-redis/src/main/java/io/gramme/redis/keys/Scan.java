@@ -1,7 +1,5 @@
 package io.gramme.redis.keys;
 
-import io.gramme.service.bulk.BulkRecords;
-import java.util.function.Predicate;
 import io.gramme.api.limits.Limits;
 import io.gramme.api.query.ClientQuery;
 import io.gramme.api.query.QueryFields;
@@ -25,6 +23,7 @@ import io.gramme.redis.command.Glob;
 import io.gramme.redis.command.ScanOptions;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.Reply;
+import io.gramme.service.bulk.BulkRecords;
 import io.gramme.service.query.Queries;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -35,11 +34,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
  * The commands that concern all keys of a database. {@code SCAN} reads one page of a walk. The
- * others read a query of {@code $key} page by page, and are complete or fail. An instance runs once.
+ * others read a query of {@code $key} page by page, and are complete or fail. An instance runs
+ * once.
  */
 public final class Scan {
 
@@ -224,7 +225,10 @@ public final class Scan {
     Predicate<List<Reply>> isWanted =
         type ->
             !type.equals(NO_TYPE)
-                && options.type().map(it -> type.equals(List.of(new Reply.Status(it)))).orElse(true);
+                && options
+                    .type()
+                    .map(it -> type.equals(List.of(new Reply.Status(it))))
+                    .orElse(true);
     return runEach("TYPE", names)
         .thenApply(
             types ->

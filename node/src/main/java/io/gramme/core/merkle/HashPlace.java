@@ -1,7 +1,7 @@
 package io.gramme.core.merkle;
 
-import io.gramme.core.model.Key;
 import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.Key;
 
 /**
  * The <i>place</i> of a key: the upper bits of its hash in the trees. It orders the keys of a

@@ -1,6 +1,5 @@
 package io.gramme.replica.vnode;
 
-import io.gramme.replica.vnode.protocol.SliceProtocol.ReadSlice;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.platform.stats.Metric;
@@ -8,8 +7,10 @@ import io.gramme.replica.vnode.protocol.MaintenanceProtocol.EntriesScrubbed;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.ScrubEntries;
 import io.gramme.replica.vnode.protocol.QueryProtocol.FindKeys;
 import io.gramme.replica.vnode.protocol.RangeProtocol.ReadRange;
+import io.gramme.replica.vnode.protocol.SliceProtocol.ReadSlice;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.ListNames;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.ListSmallBuckets;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Refused;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
@@ -73,6 +74,15 @@ final class PartitionScans {
         list.bucket(),
         isVerified ->
             new NamePageReader(list, node.nowMillis()).read(store, node.id(), isVerified));
+  }
+
+  void onListSmallBuckets(ListSmallBuckets list) {
+    scan(
+        list,
+        list.type(),
+        Blob.EMPTY,
+        isVerified ->
+            new SmallBucketsReader(list, node.nowMillis()).read(store, node.id(), isVerified));
   }
 
   void onFindKeys(FindKeys find) {

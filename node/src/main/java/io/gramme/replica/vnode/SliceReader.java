@@ -1,9 +1,9 @@
 package io.gramme.replica.vnode;
 
+import io.gramme.core.causality.Siblings;
 import io.gramme.core.merkle.EntryDigest;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
-import io.gramme.core.causality.Siblings;
 import io.gramme.replica.vnode.protocol.SliceProtocol.ReadSlice;
 import io.gramme.replica.vnode.protocol.SliceProtocol.SliceEntry;
 import io.gramme.replica.vnode.protocol.SliceProtocol.SliceRead;

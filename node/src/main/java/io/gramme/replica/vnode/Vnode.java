@@ -1,6 +1,5 @@
 package io.gramme.replica.vnode;
 
-import io.gramme.replica.vnode.protocol.SliceProtocol.ReadSlice;
 import io.gramme.core.model.Blob;
 import io.gramme.platform.stats.Metric;
 import io.gramme.reactor.VnodeExecutor;
@@ -15,6 +14,7 @@ import io.gramme.replica.vnode.protocol.MaintenanceProtocol.ScrubEntries;
 import io.gramme.replica.vnode.protocol.MaintenanceProtocol.SyncMatching;
 import io.gramme.replica.vnode.protocol.QueryProtocol.FindKeys;
 import io.gramme.replica.vnode.protocol.RangeProtocol.ReadRange;
+import io.gramme.replica.vnode.protocol.SliceProtocol.ReadSlice;
 import io.gramme.replica.vnode.protocol.TransferProtocol.CleanUpRecords;
 import io.gramme.replica.vnode.protocol.TransferProtocol.Fence;
 import io.gramme.replica.vnode.protocol.TransferProtocol.FetchRecords;
@@ -26,6 +26,7 @@ import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.CreateVersion;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Get;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.ListNames;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.ListSmallBuckets;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Merge;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reason;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Refused;
@@ -149,6 +150,7 @@ public final class Vnode extends AbstractBehavior<Command> {
         .onMessage(CleanUpRecords.class, by(removals::onCleanUpRecords))
         .onMessage(ListNames.class, by(scans::onListNames))
         .onMessage(FindKeys.class, by(scans::onFindKeys))
+        .onMessage(ListSmallBuckets.class, by(scans::onListSmallBuckets))
         .onMessage(ReadRange.class, by(scans::onReadRange))
         .onMessage(ReadSlice.class, by(scans::onReadSlice))
         .build();

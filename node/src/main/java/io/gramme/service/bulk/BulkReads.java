@@ -1,7 +1,5 @@
 package io.gramme.service.bulk;
 
-import io.gramme.replica.vnode.protocol.SliceProtocol.SliceRead;
-import io.gramme.replica.vnode.protocol.SliceProtocol.ReadSlice;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.cluster.buckets.FilledReplicas;
@@ -20,6 +18,8 @@ import io.gramme.replica.vnode.protocol.BundleProtocol;
 import io.gramme.replica.vnode.protocol.RangeProtocol;
 import io.gramme.replica.vnode.protocol.RangeProtocol.RangeRead;
 import io.gramme.replica.vnode.protocol.RangeProtocol.ReadRange;
+import io.gramme.replica.vnode.protocol.SliceProtocol.ReadSlice;
+import io.gramme.replica.vnode.protocol.SliceProtocol.SliceRead;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Get;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.KeyRead;
@@ -206,7 +206,10 @@ public final class BulkReads {
    * @param callback receives the slice once; empty without a majority
    */
   static Optional<Coordinators.Run> ofSlice(
-      Situation node, BulkRecords.Walk walk, CursorPage.Ask ask, Consumer<Optional<Slice>> callback) {
+      Situation node,
+      BulkRecords.Walk walk,
+      CursorPage.Ask ask,
+      Consumer<Optional<Slice>> callback) {
     return node.catalog()
         .of(walk.bucket())
         .map(it -> new BulkReads(node, walk.bucket(), it).slice(walk.prefix(), ask, callback));

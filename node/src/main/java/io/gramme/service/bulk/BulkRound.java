@@ -1,8 +1,8 @@
 package io.gramme.service.bulk;
 
-import io.gramme.replica.vnode.protocol.SliceProtocol.SliceRead;
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.vnode.protocol.RangeProtocol.RangeRead;
+import io.gramme.replica.vnode.protocol.SliceProtocol.SliceRead;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.KeyRead;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import io.gramme.request.coordination.Reach;

@@ -1,7 +1,5 @@
 package io.gramme.service.bulk;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.Executor;
 import com.google.common.collect.Lists;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.liveness.Peers;
@@ -29,6 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -218,7 +218,9 @@ public final class CoordinatedBulk implements BulkRecords {
   public CompletionStage<Optional<Names>> walk(Walk walk) {
     long lastNanos = System.nanoTime() + LAST_SLICE.toNanos();
     return view.ring()
-        .map(it -> fill(new CursorPage(it.partitions(), walk.cursor(), walk.count()), walk, lastNanos))
+        .map(
+            it ->
+                fill(new CursorPage(it.partitions(), walk.cursor(), walk.count()), walk, lastNanos))
         .orElse(CompletableFuture.completedStage(Optional.empty()));
   }
 

@@ -3,6 +3,7 @@ package io.gramme.service.listing;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.platform.admission.Admission;
@@ -10,8 +11,10 @@ import io.gramme.platform.admission.WorkKind;
 import io.gramme.platform.stats.FailedRequests;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.ListNames;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.ListSmallBuckets;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.NamesListed;
 import io.gramme.request.coordination.Refusal;
+import io.gramme.request.coordination.ReplicaSet;
 import io.gramme.service.NodeView;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
@@ -35,6 +39,9 @@ public final class CoveringListing implements Listing {
 
   /** After this time without a reply, the next replica is asked. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /** Stands for the buckets without properties of their own. */
+  private static final Blob ANY_BUCKET = Blob.wrap(new byte[] {0});
 
   private final NodeView view;
   private final NodeRefs<VnodeProtocol.Command> vnodes;
@@ -68,6 +75,9 @@ public final class CoveringListing implements Listing {
     Optional<BucketCatalog> catalog = view.catalog();
     if (ring.isEmpty() || catalog.isEmpty())
       return refused(new Refusal.NotReady(view.whyNotReady()));
+    if (subject instanceof SmallBuckets && !view.writesFormat6())
+      return CompletableFuture.completedStage(
+          new Refused(new Refusal.NotReady("not every member can list small buckets")));
     Coverage coverage =
         Coverage.of(
                 ring.get(),
@@ -77,18 +87,14 @@ public final class CoveringListing implements Listing {
                 node -> view.peers().isSuspected(node))
             .whileFilling(view.antiEntropy().raised(), subject);
     Optional<BiPredicate<Integer, Set<NodeId>>> quorum =
-        subject instanceof BucketNames names && names.needsQuorum()
-            ? Optional.of(
-                TypeQuorums.of(ring.get(), catalog.get(), names.type(), view.antiEntropy().raised())
-                    ::areMetBy)
-            : Optional.empty();
+        quorums(subject, ring.get(), catalog.get()).map(it -> it::areMetBy);
     ListingRound round =
         new ListingRound(subject, from, max, ring.get().partitions(), coverage::sources, quorum);
     if (inFlight.incrementAndGet() > MAX_IN_FLIGHT) {
       inFlight.decrementAndGet();
       return refused(new Refusal.Overloaded("listings in progress"));
     }
-    Run run = new Run(subject, round, System.nanoTime() + timeout.toNanos());
+    Run run = new Run(subject, ring.get(), round, System.nanoTime() + timeout.toNanos());
     run.page.whenComplete((outcome, failure) -> inFlight.decrementAndGet());
     run.advance()
         .whenComplete(
@@ -99,6 +105,27 @@ public final class CoveringListing implements Listing {
     return run.page;
   }
 
+  /** Empty if one replica of each partition suffices. */
+  private Optional<TypeQuorums> quorums(Subject subject, Ring ring, BucketCatalog catalog) {
+    if (subject instanceof Keys || subject instanceof BucketNames names && !names.needsQuorum())
+      return Optional.empty();
+    TypeQuorums quorums =
+        TypeQuorums.of(ring, catalog, subject.type(), view.antiEntropy().raised());
+    // After a change of n_val, the query that this list replaces compares all primaries.
+    boolean needsAll =
+        subject instanceof SmallBuckets && mayHaveNewReplicas(catalog, subject.type());
+    return Optional.of(needsAll ? quorums.ofAllPrimaries() : quorums);
+  }
+
+  private boolean mayHaveNewReplicas(BucketCatalog catalog, String type) {
+    Stream<Blob> withProperties =
+        catalog.entries().keySet().stream()
+            .filter(scope -> scope.type().equals(type) && !scope.isType())
+            .map(BucketCatalog.Scope::bucket);
+    return Stream.concat(Stream.of(ANY_BUCKET), withProperties)
+        .anyMatch(name -> catalog.mayHaveNewReplicas(new Bucket(type, name), view.nowMillis()));
+  }
+
   private boolean isSelf(NodeId node) {
     return view.self().filter(self -> self.id().equals(node)).isPresent();
   }
@@ -106,13 +133,15 @@ public final class CoveringListing implements Listing {
   /** The creation of one page. */
   private final class Run {
     private final Subject subject;
+    private final Ring ring;
     private final ListingRound round;
     private final long deadlineNanos;
 
     /** Completed early if the caller cancels it. */
     private final CompletableFuture<Outcome> page = new CompletableFuture<>();
 
-    Run(Subject subject, ListingRound round, long deadlineNanos) {
+    Run(Subject subject, Ring ring, ListingRound round, long deadlineNanos) {
+      this.ring = ring;
       this.subject = subject;
       this.round = round;
       this.deadlineNanos = deadlineNanos;
@@ -161,22 +190,26 @@ public final class CoveringListing implements Listing {
         ListingRound.Ask step, Duration wait) {
       Optional<ActorRef<VnodeProtocol.Command>> ref = vnodes.find(step.node(), view.peers());
       if (ref.isEmpty()) return CompletableFuture.completedStage(Optional.empty());
-      Blob bucket = subject instanceof Keys keys ? keys.bucket().name() : Blob.EMPTY;
       return AskPattern.<VnodeProtocol.Command, VnodeProtocol.Reply>ask(
               ref.get(),
-              replyTo ->
-                  new ListNames(
-                      0,
-                      step.partition(),
-                      subject.type(),
-                      bucket,
-                      step.after(),
-                      step.limit(),
-                      view.nowMillis() + wait.toMillis(),
-                      replyTo),
+              replyTo -> command(step, view.nowMillis() + wait.toMillis(), replyTo),
               wait,
               system.scheduler())
           .handle((reply, failure) -> Optional.ofNullable(reply));
+    }
+
+    private VnodeProtocol.Command command(
+        ListingRound.Ask step, long deadlineMillis, ActorRef<VnodeProtocol.Reply> replyTo) {
+      int partition = step.partition();
+      String type = subject.type();
+      if (subject instanceof SmallBuckets) {
+        long stamp = ReplicaSet.of(ring, partition, 1).stamp();
+        return new ListSmallBuckets(
+            0, partition, stamp, type, step.after(), deadlineMillis, replyTo);
+      }
+      Blob bucket = subject instanceof Keys keys ? keys.bucket().name() : Blob.EMPTY;
+      return new ListNames(
+          0, partition, type, bucket, step.after(), step.limit(), deadlineMillis, replyTo);
     }
   }
 

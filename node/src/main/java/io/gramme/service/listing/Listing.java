@@ -5,6 +5,7 @@ import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
+import io.gramme.core.model.BucketLine;
 import io.gramme.request.coordination.Refusal;
 import java.time.Duration;
 import java.util.Base64;
@@ -72,6 +73,13 @@ public interface Listing {
   }
 
   /**
+   * The {@link BucketLine}s of a type in their order, from the quorums of {@link BucketNames}. One
+   * page replaces a query for each of hundreds of small buckets. It needs a ring that writes format
+   * 6.
+   */
+  record SmallBuckets(String type) implements Subject {}
+
+  /**
    * A position in a listing. It is valid on every node.
    *
    * @param partition the next partition to read; 0 for a listing of buckets
@@ -87,9 +95,6 @@ public interface Listing {
 
     public Position {
       if (partition < 0) throw new IllegalArgumentException("partition " + partition);
-      if (after.size() > Bucket.MAX_NAME_BYTES)
-        throw new IllegalArgumentException(
-            "a name of " + after.size() + " bytes exceeds " + Bucket.MAX_NAME_BYTES);
     }
 
     /** The position as a text of letters, digits, {@code -} and {@code _}. */
@@ -107,7 +112,8 @@ public interface Listing {
         long partition = in.readVarLong();
         if (partition > Integer.MAX_VALUE) return Optional.empty();
         boolean isWhole = in.readBoolean();
-        return Optional.of(new Position((int) partition, in.readRest(), isWhole));
+        return Optional.of(new Position((int) partition, in.readRest(), isWhole))
+            .filter(it -> it.after.size() <= Bucket.MAX_NAME_BYTES);
       } catch (IllegalArgumentException | MalformedBytesException e) {
         return Optional.empty();
       }

@@ -4,7 +4,6 @@ import io.gramme.core.model.Blob;
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.ListNames;
 import io.gramme.service.listing.Coverage.Source;
-import io.gramme.service.listing.Listing.BucketNames;
 import io.gramme.service.listing.Listing.Page;
 import io.gramme.service.listing.Listing.Position;
 import io.gramme.service.listing.Listing.Subject;
@@ -81,7 +80,7 @@ public final class ListingRound {
     this.max = max;
     this.partitions = partitions;
     this.replicas = replicas;
-    this.isOfBuckets = subject instanceof BucketNames;
+    this.isOfBuckets = !(subject instanceof Listing.Keys);
     this.buckets = new FirstNames(max, Listing.MAX_NAME_BYTES);
     beginPartition(from.partition(), from.after());
   }

@@ -39,6 +39,12 @@ record TypeQuorums(Ring ring, Set<Need> needs) {
     needs.add(new Need(bucket.replicas(), bucket.quorum("pr")));
   }
 
+  TypeQuorums ofAllPrimaries() {
+    Set<Need> all = new HashSet<>();
+    for (Need need : needs) all.add(new Need(need.replicas(), Quorum.ALL));
+    return new TypeQuorums(ring, all);
+  }
+
   /** Whether these replicas of a partition suffice. During a transfer, each group needs its own. */
   boolean areMetBy(int partition, Set<NodeId> read) {
     for (Need need : needs) {

@@ -477,6 +477,11 @@ public final class Store {
     scan(StoredKey.firstOf(partition, type), StoredKey.endOf(partition, type), visitor);
   }
 
+  /** Visits the records of a bucket and the later ones of its type, like {@link #forEach}. */
+  public void forEachFrom(Bucket bucket, RecordVisitor visitor) {
+    scan(StoredKey.firstOf(partition, bucket), StoredKey.endOf(partition, bucket.type()), visitor);
+  }
+
   /** Visits the records of the later buckets of the same type, like {@link #forEach}. */
   public void forEachAfter(Bucket bucket, RecordVisitor visitor) {
     scan(StoredKey.endOf(partition, bucket), StoredKey.endOf(partition, bucket.type()), visitor);

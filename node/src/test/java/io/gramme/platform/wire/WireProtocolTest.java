@@ -1,8 +1,5 @@
 package io.gramme.platform.wire;
 
-import io.gramme.replica.vnode.protocol.SliceProtocol.SliceEntry;
-import io.gramme.replica.vnode.protocol.SliceProtocol.SliceRead;
-import io.gramme.replica.vnode.protocol.SliceProtocol.ReadSlice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -70,6 +67,9 @@ import io.gramme.replica.vnode.protocol.QueryProtocol.TermsOfNode;
 import io.gramme.replica.vnode.protocol.RangeProtocol.RangeEntry;
 import io.gramme.replica.vnode.protocol.RangeProtocol.RangeRead;
 import io.gramme.replica.vnode.protocol.RangeProtocol.ReadRange;
+import io.gramme.replica.vnode.protocol.SliceProtocol.ReadSlice;
+import io.gramme.replica.vnode.protocol.SliceProtocol.SliceEntry;
+import io.gramme.replica.vnode.protocol.SliceProtocol.SliceRead;
 import io.gramme.replica.vnode.protocol.TransferProtocol.Fence;
 import io.gramme.replica.vnode.protocol.TransferProtocol.Fenced;
 import io.gramme.replica.vnode.protocol.TransferProtocol.FetchRecords;
@@ -89,6 +89,7 @@ import io.gramme.replica.vnode.protocol.VnodeProtocol.DigestRead;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Get;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.KeyRead;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.ListNames;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.ListSmallBuckets;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Merge;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.MergeCause;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.NamesListed;
@@ -233,8 +234,17 @@ class WireProtocolTest {
                 new NamesListed(1, ANN, List.of(Blob.utf8("k")), Blob.utf8("l"), false, true),
                 new ReadRange(
                     1, 63, 5, new Bucket("carts", Blob.utf8("b")), Blob.utf8("k"), 300, 2, REPLIES),
+                new ListSmallBuckets(1, 63, 5, "carts", Blob.utf8("b"), 2, REPLIES),
                 new ReadSlice(
-                    1, 63, 5, new Bucket("carts", Blob.utf8("b")), Blob.utf8("k"), 300, 7, 2, REPLIES),
+                    1,
+                    63,
+                    5,
+                    new Bucket("carts", Blob.utf8("b")),
+                    Blob.utf8("k"),
+                    300,
+                    7,
+                    2,
+                    REPLIES),
                 new SliceRead(1, ANN, List.of(new SliceEntry(Blob.utf8("k"), true, 9)), 300),
                 new RangeRead(
                     1,

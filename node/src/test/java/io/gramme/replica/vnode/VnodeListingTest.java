@@ -1,9 +1,5 @@
 package io.gramme.replica.vnode;
 
-import io.gramme.core.merkle.HashPlace;
-import io.gramme.replica.vnode.protocol.SliceProtocol.SliceEntry;
-import io.gramme.replica.vnode.protocol.SliceProtocol.SliceRead;
-import io.gramme.replica.vnode.protocol.SliceProtocol.ReadSlice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.core.causality.Dot;
@@ -14,8 +10,10 @@ import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.causality.VersionVector;
+import io.gramme.core.merkle.HashPlace;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
+import io.gramme.core.model.BucketLine;
 import io.gramme.core.model.Durability;
 import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Key;
@@ -25,10 +23,14 @@ import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
 import io.gramme.replica.vnode.protocol.RangeProtocol.RangeRead;
 import io.gramme.replica.vnode.protocol.RangeProtocol.ReadRange;
+import io.gramme.replica.vnode.protocol.SliceProtocol.ReadSlice;
+import io.gramme.replica.vnode.protocol.SliceProtocol.SliceEntry;
+import io.gramme.replica.vnode.protocol.SliceProtocol.SliceRead;
 import io.gramme.replica.vnode.protocol.VnodeProtocol;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.CreateVersion;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.ListNames;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.ListSmallBuckets;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.NamesListed;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.VersionCreated;
@@ -179,7 +181,10 @@ class VnodeListingTest {
         place = slice.end();
       }
       assertThat(all).doesNotHaveDuplicates().hasSize(prefix.isEmpty() ? 60 : 11);
-      assertThat(all).filteredOn(it -> !it.hasValue()).map(it -> it.name().text()).containsExactly("k1");
+      assertThat(all)
+          .filteredOn(it -> !it.hasValue())
+          .map(it -> it.name().text())
+          .containsExactly("k1");
     }
     verified.markUnverified(7);
     assertThat(slice("", 0)).isInstanceOf(VnodeProtocol.Refused.class);
@@ -198,11 +203,37 @@ class VnodeListingTest {
     }
   }
 
+  @Test
+  void smallBucketsHaveTheirKeysAndLargeOnesAMark() {
+    for (int i = 0; i <= ListSmallBuckets.MAX_RECORDS; i++) put("default", "b", "k" + i);
+    for (String bucket : List.of("0", "a", "a\u0000", "c")) put("default", bucket, "k");
+    put("defaults", "c", "k");
+    store(key("default", "c", "gone"), new Tombstone(), true);
+    Blob start = new BucketLine(Blob.utf8("a"), BucketLine.Kind.START).toBytes();
+    NamesListed page =
+        (NamesListed)
+            answerTo(
+                new ListSmallBuckets(
+                    1, 7, VnodeProtocol.UNFENCED, "default", start, NOW, replies.getRef()));
+    assertThat(page.isEnd()).isTrue();
+    assertThat(page.names().stream().sorted().map(BucketLine::fromBytes))
+        .map(it -> it.bucket().text() + " " + it.kind() + " " + it.key().text())
+        .containsExactly("a KEY k", "a\u0000 KEY k", "b LARGE ", "c KEY k", "c DELETES ");
+  }
+
   private Reply slice(String prefix, long place) {
     Bucket bucket = new Bucket("default", Blob.utf8("b"));
     return answerTo(
         new ReadSlice(
-            1, 7, VnodeProtocol.UNFENCED, bucket, Blob.utf8(prefix), place, 3, NOW + 1, replies.getRef()));
+            1,
+            7,
+            VnodeProtocol.UNFENCED,
+            bucket,
+            Blob.utf8(prefix),
+            place,
+            3,
+            NOW + 1,
+            replies.getRef()));
   }
 
   private Reply rangeAfter(String name) {

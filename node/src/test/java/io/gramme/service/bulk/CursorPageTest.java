@@ -29,7 +29,14 @@ class CursorPageTest {
 
   /** Two keys share each place. Some slices fail, and the others end anywhere. */
   @ParameterizedTest
-  @CsvSource({"1, 500, 7", "64, 0, 100", "64, 2, 100", "16, 90, 100", "300, 2, 5000", "4, 3000, 2500"})
+  @CsvSource({
+    "1, 500, 7",
+    "64, 0, 100",
+    "64, 2, 100",
+    "16, 90, 100",
+    "300, 2, 5000",
+    "4, 3000, 2500"
+  })
   void walkHasEachKeyOnce(int partitions, int keysOfEach, int count) {
     List<Blob> all = new ArrayList<>();
     long cursor = 0;
@@ -44,10 +51,12 @@ class CursorPageTest {
   }
 
   private Optional<Slice> anySlice(CursorPage.Ask ask, int keys) {
-    long end = random.nextInt(4) == 0 ? ask.from() + 1 + random.nextInt(ask.limit()) : HashPlace.END;
+    long end =
+        random.nextInt(4) == 0 ? ask.from() + 1 + random.nextInt(ask.limit()) : HashPlace.END;
     List<Slice.Entry> entries =
         IntStream.range(0, keys)
-            .mapToObj(i -> new Slice.Entry(Blob.utf8(ask.partition() + "/" + i), i / 2, State.PRESENT))
+            .mapToObj(
+                i -> new Slice.Entry(Blob.utf8(ask.partition() + "/" + i), i / 2, State.PRESENT))
             .filter(it -> it.place() >= ask.from() && it.place() < end)
             .toList();
     return Optional.of(new Slice(entries, end)).filter(any -> random.nextInt(5) > 0);
@@ -59,10 +68,13 @@ class CursorPageTest {
     assertThat(page(new CursorPage(64, 0, 100), ask -> Optional.of(sparse)).cursor()).isEqualTo(5);
     assertThat(reads).isOne();
     Slice empty = new Slice(List.of(), HashPlace.END);
-    long last = page(new CursorPage(65_536, 65_471 * HashPlace.END, 100), ask -> Optional.of(empty)).cursor();
+    long last =
+        page(new CursorPage(65_536, 65_471 * HashPlace.END, 100), ask -> Optional.of(empty))
+            .cursor();
     assertThat(last).isEqualTo(65_535 * HashPlace.END).isLessThan(1L << 53);
     assertThat(reads).isEqualTo(1 + CursorPage.MAX_SLICES);
-    assertThat(page(new CursorPage(64, Long.MAX_VALUE, 100), ask -> Optional.of(empty)).cursor()).isZero();
+    assertThat(page(new CursorPage(64, Long.MAX_VALUE, 100), ask -> Optional.of(empty)).cursor())
+        .isZero();
   }
 
   private BulkRecords.Names page(CursorPage page, Function<CursorPage.Ask, Optional<Slice>> ring) {

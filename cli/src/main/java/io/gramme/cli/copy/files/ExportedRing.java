@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSet;
 import io.gramme.cli.copy.records.Content;
 import io.gramme.cli.copy.records.RingProperties;
 import io.gramme.cli.copy.records.RingRecords;
+import io.gramme.cli.copy.records.SmallBuckets;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
@@ -42,6 +43,7 @@ final class ExportedRing implements ExportSource {
   private final NodeSession session;
   private final RingRecords records;
   private final boolean hasNamedBuckets;
+  private final SmallBuckets small;
   private final JsonNode self;
   private final Set<String> shownWarnings = new HashSet<>();
   private final SortedMap<String, Map<String, Object>> types = new TreeMap<>();
@@ -62,6 +64,7 @@ final class ExportedRing implements ExportSource {
     }
     // A list has only buckets with keys, but an empty one can have an index or an expiry.
     if (!hasNamedBuckets) buckets.addAll(ownNames.get().keySet());
+    this.small = records.smallOf(buckets);
   }
 
   private Map<Bucket, Set<String>> readOwnNames() {
@@ -127,7 +130,9 @@ final class ExportedRing implements ExportSource {
 
   @Override
   public void forEach(Bucket bucket, Optional<Blob> after, BiConsumer<Key, Content> action) {
-    records.forEach(bucket, after, action);
+    Optional<SmallBuckets.Listed> listed = after.isEmpty() ? small.of(bucket) : Optional.empty();
+    listed.ifPresentOrElse(
+        it -> records.forEach(it, action), () -> records.forEach(bucket, after, action));
   }
 
   @Override

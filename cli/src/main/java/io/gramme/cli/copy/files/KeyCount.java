@@ -1,6 +1,7 @@
 package io.gramme.cli.copy.files;
 
 import io.gramme.cli.copy.records.RingRanges;
+import io.gramme.cli.copy.records.SmallBuckets;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.core.model.Bucket;
 import java.util.Optional;
@@ -45,16 +46,20 @@ final class KeyCount implements AutoCloseable {
 
   private void run(ExportedRing ring) {
     try {
-      for (Bucket bucket : ring.buckets()) {
-        Optional<Long> estimate = ring.records().ranges(bucket).size().map(RingRanges.Size::keys);
-        isEstimate |= estimate.isPresent();
-        estimate.ifPresentOrElse(
-            this::add, () -> ring.records().forEachKey(bucket, page -> add(page.size())));
-      }
+      SmallBuckets small = ring.records().smallOf(ring.buckets());
+      for (Bucket bucket : ring.buckets())
+        small.of(bucket).ifPresentOrElse(it -> add(it.keys().size()), () -> count(ring, bucket));
       result = OptionalLong.of(counted);
     } catch (StoppedException | CancellationException ended) {
       // The export sends the same queries, and reports their failure.
     }
+  }
+
+  private void count(ExportedRing ring, Bucket bucket) {
+    Optional<Long> estimate = ring.records().ranges(bucket).size().map(RingRanges.Size::keys);
+    isEstimate |= estimate.isPresent();
+    estimate.ifPresentOrElse(
+        this::add, () -> ring.records().forEachKey(bucket, page -> add(page.size())));
   }
 
   private void add(long keys) {

@@ -4,6 +4,7 @@ import io.gramme.cli.copy.importing.Mode.BucketWork;
 import io.gramme.cli.copy.records.Content;
 import io.gramme.cli.copy.records.OrderedWork;
 import io.gramme.cli.copy.records.RingRecords;
+import io.gramme.cli.copy.records.SmallBuckets;
 import io.gramme.cli.terminal.ProgressMeter;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.core.model.Bucket;
@@ -14,7 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * Reads a source once, and then the keys that only the ring has. It forms batches, of which several
@@ -71,7 +74,10 @@ final class Pass implements AutoCloseable {
     } finally {
       finish();
     }
-    mode.forEachSweptBucket(named, this::sweep);
+    Set<Bucket> swept = new TreeSet<>(Bucket.ORDER);
+    mode.forEachSweptBucket(named, swept::add);
+    SmallBuckets small = ring.smallOf(swept);
+    for (Bucket bucket : swept) sweep(bucket, small.of(bucket));
     finish();
   }
 
@@ -109,16 +115,17 @@ final class Pass implements AutoCloseable {
         0);
   }
 
-  private void sweep(Bucket bucket) {
+  private void sweep(Bucket bucket, Optional<SmallBuckets.Listed> small) {
     AtomicLong listed = new AtomicLong();
-    ring.forEachKey(
-        bucket,
+    Consumer<List<Key>> onKeys =
         keys -> {
           addUnreturned(keys);
           meter.count(
               "listing " + bucket.name().text() + " here", listed.addAndGet(keys.size()), KEYS);
-        });
-    if (mode.writes()) ring.confirmDeletes(bucket, this::addUnreturned);
+        };
+    small.ifPresentOrElse(it -> onKeys.accept(it.keys()), () -> ring.forEachKey(bucket, onKeys));
+    if (mode.writes() && small.map(SmallBuckets.Listed::hasDeletes).orElse(true))
+      ring.confirmDeletes(bucket, this::addUnreturned);
   }
 
   private void addUnreturned(List<Key> keys) {

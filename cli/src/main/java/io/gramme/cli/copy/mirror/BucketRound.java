@@ -8,6 +8,7 @@ import io.gramme.cli.copy.mirror.Progress.Place;
 import io.gramme.cli.copy.mirror.Progress.Unlisted;
 import io.gramme.cli.copy.records.RingProperties;
 import io.gramme.cli.copy.records.RingRecords.KeyPage;
+import io.gramme.cli.copy.records.SmallBuckets;
 import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
@@ -97,18 +98,37 @@ final class BucketRound {
     changed.addAll(keys);
   }
 
+  /** Whether its next request would begin a list of this site. */
+  boolean beginsListOf(Site site) {
+    return isRead
+        && after.lists() != Unlisted.NONE
+        && after.continuation().isEmpty()
+        && site == listedSite();
+  }
+
+  private Site listedSite() {
+    return after.lists() == Unlisted.TARGET ? link.target() : link.source();
+  }
+
+  /** Takes the whole list that it {@linkplain #beginsListOf begins}. */
+  void onListed(SmallBuckets.Listed small, NameBudget budget) {
+    onPage(new KeyPage(small.keys(), ""), small.hasDeletes(), budget);
+  }
+
   void readLists(NameBudget budget) {
-    while (after.lists() != Unlisted.NONE && budget.room() > 0) {
-      Site site = after.lists() == Unlisted.TARGET ? link.target() : link.source();
-      KeyPage page = site.records().keys(bucket, after.continuation(), budget.room());
-      // The list omits a key whose delete by an earlier round has missed its quorum.
-      if (after.lists() == Unlisted.TARGET && page.continuation().isEmpty())
-        site.records().confirmDeletes(bucket, listedBefore -> {});
-      budget.spend(page.keys());
-      page.keys().stream().filter(key -> !changed.contains(key)).forEach(listed::add);
-      after = after.afterPage(page.continuation());
-      hasBacklog = true;
-    }
+    while (after.lists() != Unlisted.NONE && budget.room() > 0)
+      onPage(
+          listedSite().records().keys(bucket, after.continuation(), budget.room()), true, budget);
+  }
+
+  private void onPage(KeyPage page, boolean mayHaveDeletes, NameBudget budget) {
+    // The list omits a key whose delete by an earlier round has missed its quorum.
+    if (mayHaveDeletes && after.lists() == Unlisted.TARGET && page.continuation().isEmpty())
+      link.target().records().confirmDeletes(bucket, listedBefore -> {});
+    budget.spend(page.keys());
+    page.keys().stream().filter(key -> !changed.contains(key)).forEach(listed::add);
+    after = after.afterPage(page.continuation());
+    hasBacklog = true;
   }
 
   /** Each key is in one part, because a run writes a key once. */

@@ -7,6 +7,7 @@ import io.gramme.cli.copy.importing.LiveSource;
 import io.gramme.cli.copy.records.Content;
 import io.gramme.cli.copy.records.RingRecords;
 import io.gramme.cli.copy.records.RingRecords.KeyPage;
+import io.gramme.cli.copy.records.SmallBuckets;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.setup.RingSchema;
 import io.gramme.cli.setup.SchemaComparison;
@@ -30,6 +31,7 @@ final class ComparedSource implements LiveSource {
   private final Survey source;
   private final RingSchema target;
   private final Deque<Bucket> buckets;
+  private final SmallBuckets small;
   private final Deque<Item> items = new ArrayDeque<>();
   private String continuation = "";
 
@@ -42,6 +44,7 @@ final class ComparedSource implements LiveSource {
     this.source = Survey.of(from, selection).whole();
     this.target = RingSchema.read(into.session());
     this.buckets = new ArrayDeque<>(source.filled());
+    this.small = records.smallOf(buckets);
     for (String type : selection.types())
       if (!types().contains(type))
         throw new IllegalArgumentException("Neither ring has a bucket type " + type + ".");
@@ -50,7 +53,11 @@ final class ComparedSource implements LiveSource {
   @Override
   public Optional<Item> next() {
     while (items.isEmpty() && !buckets.isEmpty()) {
-      KeyPage page = records.keys(buckets.element(), continuation, Integer.MAX_VALUE);
+      KeyPage page =
+          small
+              .of(buckets.element())
+              .map(it -> new KeyPage(it.keys(), ""))
+              .orElseGet(() -> records.keys(buckets.element(), continuation, Integer.MAX_VALUE));
       for (List<Key> keys : Lists.partition(page.keys(), RecordBatch.SLICE_ITEMS))
         items.addAll(SourceReads.entries(records, keys, () -> {}));
       continuation = page.continuation();

@@ -7,6 +7,7 @@ import io.gramme.cli.copy.mirror.Progress.Place;
 import io.gramme.cli.copy.mirror.Progress.Unlisted;
 import io.gramme.cli.copy.records.RecordSender;
 import io.gramme.cli.copy.records.RingProperties;
+import io.gramme.cli.copy.records.SmallBuckets;
 import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.StoppedException;
@@ -105,6 +106,8 @@ final class Round {
     readFeeds();
     if (survey.isPresent()) link.requireOwnSource();
     survey.ifPresent(this::follow);
+    readSmallLists(link.source());
+    readSmallLists(link.target());
     for (BucketRound each : buckets)
       if (each.isRead()) failures.attempt(() -> each.readLists(budget));
     copy(run);
@@ -171,6 +174,17 @@ final class Round {
       throw failures.first().orElseThrow(() -> lostFeeds(buckets.get(0)));
   }
 
+  /** It follows the reads of the feeds, as each list must. */
+  private void readSmallLists(Site site) {
+    Map<Bucket, BucketRound> unlisted = new TreeMap<>(Bucket.ORDER);
+    for (BucketRound each : buckets) if (each.beginsListOf(site)) unlisted.put(each.bucket(), each);
+    if (unlisted.isEmpty()) return;
+    SmallBuckets small = site.records().smallOf(unlisted.keySet());
+    for (BucketRound each : unlisted.values())
+      if (budget.room() > 0)
+        failures.attempt(() -> small.of(each.bucket()).ifPresent(it -> each.onListed(it, budget)));
+  }
+
   /** A source that accepts no cursor may be another ring. */
   private static CannotContinueException lostFeeds(BucketRound any) {
     return CannotContinueException.needsResync(
@@ -200,15 +214,21 @@ final class Round {
     for (Scope bucket : rejections().keySet())
       kept.addAll(List.of(bucket, Scope.ofType(bucket.type())));
     List<Bucket> added = new ArrayList<>();
-    for (Bucket bucket : survey.buckets())
-      if (!places.containsKey(bucket) && survey.hasFeed(bucket))
-        needsSurvey |=
-            !failures.attempt(
-                () -> {
-                  if (before.types().containsKey(bucket.type()) && hasKeysAtTarget(bucket))
-                    conflicts.put(Scope.of(bucket), "it " + Conflicts.FILLED);
-                  else added.add(bucket);
-                });
+    List<Bucket> unknown =
+        survey.buckets().stream()
+            .filter(it -> !places.containsKey(it) && survey.hasFeed(it))
+            .toList();
+    SmallBuckets atTarget = link.target().records().smallOf(unknown);
+    for (Bucket bucket : unknown)
+      needsSurvey |=
+          !failures.attempt(
+              () -> {
+                if (before.types().containsKey(bucket.type())
+                    && atTarget.of(bucket).filter(it -> it.keys().isEmpty()).isEmpty()
+                    && hasKeysAtTarget(bucket))
+                  conflicts.put(Scope.of(bucket), "it " + Conflicts.FILLED);
+                else added.add(bucket);
+              });
     kept.addAll(conflicts.keySet());
     SchemaCopy schema = SchemaCopy.run(survey, before, kept, session);
     conflicts.putAll(schema.conflicts());

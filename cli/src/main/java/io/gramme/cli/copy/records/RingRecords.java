@@ -1,6 +1,7 @@
 package io.gramme.cli.copy.records;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Lists;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.NodeSession;
@@ -23,6 +24,7 @@ import io.gramme.service.backup.RecordBatch;
 import io.gramme.service.backup.RecordPage;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -145,6 +147,17 @@ public final class RingRecords {
       if (ranges.forEach(after.orElse(Blob.EMPTY), passOn)) return;
     }
     forEachListed(bucket, last.get(), action);
+  }
+
+  /** Passes on the listed keys of a bucket that have a content, in their order. */
+  public void forEach(SmallBuckets.Listed listed, BiConsumer<Key, Content> action) {
+    for (List<Key> keys : Lists.partition(listed.keys(), RecordBatch.SLICE_ITEMS))
+      passOn(new Begun(keys, read(keys.get(0).bucket(), keys)), action);
+  }
+
+  /** The small ones among some buckets, for one pass. */
+  public SmallBuckets smallOf(Collection<Bucket> buckets) {
+    return new SmallBuckets(this::exchange, buckets);
   }
 
   /** The size of the batches that a command copies into this ring. */
@@ -281,7 +294,7 @@ public final class RingRecords {
     return page;
   }
 
-  private static Stream<Blob> names(JsonNode list) {
+  static Stream<Blob> names(JsonNode list) {
     return IntStream.range(0, list.size()).mapToObj(i -> PercentCode.decode(list.get(i).asText()));
   }
 

@@ -1,6 +1,5 @@
 package io.gramme.replica.vnode.protocol;
 
-import io.gramme.replica.vnode.protocol.SliceProtocol.ReadSlice;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
@@ -27,6 +26,7 @@ import io.gramme.replica.vnode.protocol.QueryProtocol.SearchPartitions;
 import io.gramme.replica.vnode.protocol.QueryProtocol.Target;
 import io.gramme.replica.vnode.protocol.QueryProtocol.TermSearch;
 import io.gramme.replica.vnode.protocol.RangeProtocol.ReadRange;
+import io.gramme.replica.vnode.protocol.SliceProtocol.ReadSlice;
 import io.gramme.replica.vnode.protocol.TransferProtocol.Fence;
 import io.gramme.replica.vnode.protocol.TransferProtocol.FetchRecords;
 import io.gramme.replica.vnode.protocol.TransferProtocol.FindMatching;
@@ -36,6 +36,7 @@ import io.gramme.replica.vnode.protocol.TreeProtocol.GetRoots;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Get;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.ListNames;
+import io.gramme.replica.vnode.protocol.VnodeProtocol.ListSmallBuckets;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Merge;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.MergeCause;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
@@ -83,6 +84,19 @@ final class CommandFormats {
                     in.readBlob(),
                     in.readBlob(),
                     in.readVarInt(),
+                    deadline,
+                    replyTo)),
+        format(
+            "U",
+            ListSmallBuckets.class,
+            (it, out) -> out.writeLong(it.stamp()).writeText(it.type()).writeBlob(it.after()),
+            (request, partition, deadline, replyTo, in) ->
+                new ListSmallBuckets(
+                    request,
+                    partition,
+                    in.readLong(),
+                    in.readText(),
+                    in.readBlob(),
                     deadline,
                     replyTo)),
         format(

@@ -1,7 +1,5 @@
 package io.gramme.replica.vnode.protocol;
 
-import io.gramme.replica.vnode.protocol.SliceProtocol.SliceEntry;
-import io.gramme.replica.vnode.protocol.SliceProtocol.SliceRead;
 import com.google.common.collect.Iterables;
 import io.gramme.core.causality.LaterWrite;
 import io.gramme.core.causality.ReplicationPolicy;
@@ -21,6 +19,8 @@ import io.gramme.replica.vnode.protocol.QueryProtocol.TermsFound;
 import io.gramme.replica.vnode.protocol.QueryProtocol.TermsOfNode;
 import io.gramme.replica.vnode.protocol.RangeProtocol.RangeEntry;
 import io.gramme.replica.vnode.protocol.RangeProtocol.RangeRead;
+import io.gramme.replica.vnode.protocol.SliceProtocol.SliceEntry;
+import io.gramme.replica.vnode.protocol.SliceProtocol.SliceRead;
 import io.gramme.replica.vnode.protocol.TransferProtocol.Fenced;
 import io.gramme.replica.vnode.protocol.TransferProtocol.MatchingFound;
 import io.gramme.replica.vnode.protocol.TransferProtocol.RecordCopy;

@@ -1,7 +1,7 @@
 package io.gramme.replica.vnode.protocol;
 
-import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.codec.ByteReader;
+import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.merkle.HashPlace;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;

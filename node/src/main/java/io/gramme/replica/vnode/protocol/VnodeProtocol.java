@@ -10,6 +10,7 @@ import io.gramme.core.causality.WriteIdentity;
 import io.gramme.core.merkle.EntryDigest;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
+import io.gramme.core.model.BucketLine;
 import io.gramme.core.model.Durability;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
@@ -46,6 +47,7 @@ public interface VnodeProtocol {
           CreateVersion,
           Merge,
           ListNames,
+          ListSmallBuckets,
           BundleProtocol.PerformPart,
           QueryProtocol.FindKeys,
           RangeProtocol.ReadRange,
@@ -301,6 +303,32 @@ public interface VnodeProtocol {
     /** Whether buckets are listed instead of keys. */
     public boolean asksForBuckets() {
       return bucket.size() == 0;
+    }
+  }
+
+  /**
+   * Reads the {@link BucketLine}s of the next buckets of a type. The response is {@link
+   * NamesListed}, with the limits of {@link ListNames}. Only a ring that writes format 6 sends it.
+   *
+   * @param after the start or end of a bucket
+   */
+  record ListSmallBuckets(
+      long request,
+      int partition,
+      long stamp,
+      String type,
+      Blob after,
+      long deadlineMillis,
+      ActorRef<Reply> replyTo)
+      implements Command, WireMessage {
+
+    /** A bucket with more records in a partition is large, and worth requests of its own. */
+    public static final int MAX_RECORDS = 16;
+
+    public ListSmallBuckets {
+      if (!Bucket.isTypeName(type)) throw new IllegalArgumentException("a type " + type);
+      if (after.size() > BucketLine.MAX_POSITION_BYTES)
+        throw new IllegalArgumentException("a position of " + after.size() + " bytes");
     }
   }
 
