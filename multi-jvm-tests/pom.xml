@@ -27,7 +27,7 @@
       JoiningNodeTest, LostMemberTest, MergingTypesTest, MonitoringTest, NoRiakSuiteTest, NodeLossTest,
       OutdatedDiskTest, OverviewTest, PartitionTest, RandomPropertiesTest, RecordsOnFiveNodesTest, ReplacementTest,
       RollingRestartTest, SessionsOnFiveNodesTest, UnreachableReplicaTest, WatchTest, WholeClusterRestartTest, WipedDiskTest,
-      ZoneLossTest, BucketViewTest, ClusterViewTest, KeyViewTest,
+      ZoneLossTest, BucketViewTest, ClusterViewTest, KeyViewTest, EditorTest, UnsavedTextTest,
       ManualChangeFeedTest, ManualClientsTest, ManualConsistentTypesTest, ManualCoverageTest, ManualImportExportTest,
       ManualIndexesTest, ManualInstallTest, ManualJavaClientTest, ManualKeysTest, ManualMeasuringTest, ManualRingLabTest,
       ManualSessionsTest, ManualTestingTest, ManualTourOfDataTest, ManualTourOfRingTest, ManualTrialRestoreTest,

@@ -3,7 +3,7 @@ declare module '*/preact.mjs' {
   export type VNode = object;
   export class Component<Props> {
     props: Props;
-    forceUpdate(): void;
+    forceUpdate(callback?: () => void): void;
   }
   export function h(type: unknown, props: unknown, ...children: unknown[]): VNode;
   export function render(node: VNode, parent: Element): void;

@@ -33,6 +33,12 @@ interface Sibling {
   deleted: boolean;
   vtag: string;
   content_type?: string;
+  content_encoding?: string;
+  metadata?: Record<string, string>;
+  indexes?: Record<string, string[]>;
+  links?: { url: string; tag: string }[];
+  /** Whether it has entries that only Protocol Buffers can show. */
+  omits_entries?: boolean;
   /** Seconds. */
   expires_in?: number;
   value_encoding?: 'json' | 'text' | 'base64';
@@ -57,6 +63,13 @@ interface DeclaredIndex {
   built: boolean;
   building: string[];
   unreachable: string[];
+}
+
+/** The sender of the requests. A browser can drop a secret, but not a certificate. */
+interface User {
+  name: string;
+  has_secret: boolean;
+  grants: { on: string; permissions: string[] }[];
 }
 
 /** An event of X-Gramme-Explain. */

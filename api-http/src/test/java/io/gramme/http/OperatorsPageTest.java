@@ -86,6 +86,12 @@ class OperatorsPageTest {
   }
 
   @Test
+  void namesNoUserWhileGrantsAreNotEnforced() {
+    assertThat(get("/ui/user").header("Cache-Control")).isEqualTo("no-store");
+    assertThat(get("/ui/user").body()).isEqualTo("{}");
+  }
+
+  @Test
   void returns404WhenSettingIsOff() {
     try (RunningServer without = RunningServer.with("gramme.http.ui = off")) {
       for (String path : List.of("/ui", "/ui/", "/ui/page.js"))

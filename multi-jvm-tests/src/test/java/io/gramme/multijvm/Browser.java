@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.openqa.selenium.Alert;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
@@ -41,10 +42,12 @@ final class Browser implements AutoCloseable {
 
   private final ChromeDriver driver;
   private final Path profile;
+  private final String firstTab;
 
   private Browser(ChromeDriver driver, Path profile) {
     this.driver = driver;
     this.profile = profile;
+    this.firstTab = driver.getWindowHandle();
   }
 
   private static File program(String name) {
@@ -104,6 +107,9 @@ final class Browser implements AutoCloseable {
 
   /** Leaves the page and drops its logs, so that another test can use this browser. */
   void reset() {
+    for (String tab : driver.getWindowHandles())
+      if (!tab.equals(firstTab)) driver.switchTo().window(tab).close();
+    driver.switchTo().window(firstTab);
     driver.get("about:blank");
     resize(WIDE, HEIGHT);
     console();
@@ -180,18 +186,64 @@ final class Browser implements AutoCloseable {
         .untilAsserted(() -> assertThat(text()).contains(texts));
   }
 
-  /** Sends each POST of this page twice and loses the responses, as broken connections do. */
-  void repeatAndLosePosts() {
-    driver.executeScript(
-        """
-        const send = window.fetch;
-        window.fetch = async (path, options) => {
-          const response = await send(path, options);
-          if (options.method !== 'POST') return response;
-          await send(path, options);
-          throw new TypeError('no response');
-        };
-        """);
+  /** Runs a script in the page, and returns its result. */
+  Object run(String script, Object... arguments) {
+    return driver.executeScript(script, arguments);
+  }
+
+  /** A point of the window, in pixels. */
+  record Place(Object x, Object y) {}
+
+  /** The middle of an element, which is scrolled into the window. */
+  Place placeOf(String selector) {
+    List<?> middle =
+        (List<?>)
+            run(
+                """
+                arguments[0].scrollIntoView({block: 'nearest'});
+                const {x, y, width, height} = arguments[0].getBoundingClientRect();
+                return [x + width / 2, y + height / 2];
+                """,
+                element(selector));
+    return new Place(middle.get(0), middle.get(1));
+  }
+
+  /** Clicks whatever is at a place. The second click of a double click has the number 2. */
+  void clickAt(Place place, int number) {
+    for (String type : List.of("mousePressed", "mouseReleased"))
+      driver.executeCdpCommand(
+          "Input.dispatchMouseEvent",
+          Map.of("type", type, "x", place.x, "y", place.y, "button", "left", "clickCount", number));
+  }
+
+  /** Answers a question of the page as soon as it appears, and returns its text. */
+  String answer(boolean isYes) {
+    Alert question = Waiting.that("the page asks").until(driver.switchTo()::alert, it -> true);
+    String text = question.getText();
+    if (isYes) question.accept();
+    else question.dismiss();
+    return text;
+  }
+
+  /** Reloads the page. The driver confirms the question by itself, so only its log has it. */
+  boolean asksOnReload() {
+    driver.manage().logs().get(LogType.PERFORMANCE);
+    driver.navigate().refresh();
+    return driver.manage().logs().get(LogType.PERFORMANCE).getAll().stream()
+        .map(LogEntry::getMessage)
+        .anyMatch(it -> it.contains("javascriptDialogOpening") && it.contains("beforeunload"));
+  }
+
+  /** Opens a second tab from the first, so that it can send messages to that one. */
+  void openSecondTab() {
+    run("window.open('about:blank')");
+  }
+
+  /** Selects the first tab, which has the number 1, or the second. */
+  void useTab(int number) {
+    driver.getWindowHandles().stream()
+        .filter(tab -> tab.equals(firstTab) == (number == 1))
+        .forEach(driver.switchTo()::window);
   }
 
   /** Presses a key in the element that has the focus. */

@@ -35,6 +35,32 @@ class BucketViewTest extends InBrowser {
   }
 
   @Test
+  void namesKnownIndexesWhenQueryHasAnUnknownOne() {
+    String bucket = "default/buckets/page-typos/";
+    store(bucket + "keys/ann", JSON, "{}", "X-Riak-Index-city_bin", "Oslo");
+    openData(bucket + "index?name=ctiy_bin&term=Oslo");
+    browser.awaitText("No results.", "finds no index “ctiy_bin”");
+    browser.follow("city_bin");
+    awaitNames("ann");
+    browser.type("Term", "Rome", Keys.ENTER);
+    browser.awaitText("No results.");
+    assertThat(browser.text()).doesNotContain("finds no index");
+  }
+
+  @Test
+  void asksForTheBucketOfAKeyAndOffersNoKeyInATypeOfSets() {
+    JVMS.node(1).client().post("/types/page-empty", json("{'props':{'datatype':'set'}}"));
+    openData("page-empty/buckets");
+    browser.awaitText("No buckets found. A bucket begins when a client updates one of its keys.");
+    browser.type("Key", "ann", Keys.ENTER);
+    assertThat(browser.focused()).contains("Bucket");
+    assertThat(browser.element("[name=Bucket]").getDomProperty("validationMessage"))
+        .isEqualTo("Enter the bucket of this key.");
+    browser.type("Bucket", "shop", Keys.ENTER);
+    browser.awaitText("This key does not exist.");
+  }
+
+  @Test
   void showsSixteenColumnsIn1400Pixels() {
     String keys = "default/buckets/page-wide/keys";
     String film =

@@ -15,6 +15,7 @@ import io.gramme.client.Tls;
 import io.gramme.multijvm.Network.Delivery;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -102,6 +103,26 @@ class GrantsTest {
     }
   }
 
+  private static void assertPageListsGrantsAndSignsOut(Browser browser, RingUser operator) {
+    NodeProcess node = JVMS.node(3);
+    String page = node.client().address() + "/ui";
+    List<String> scopes = List.of("default/menus", "default/%3Cb%3E", "default/logs*");
+    signIn(browser, operator.add(node, "cook", "\"get\",\"list_keys\"", scopes), page);
+    browser.follow("Browse the data");
+    browser.awaitText("default/<b>", "buckets of default that begin with “logs”");
+    assertThat(browser.texts(".user")).containsExactly("cook Sign out");
+    browser.savePictures("grants");
+    browser.follow("default/menus");
+    browser.follow("lunch");
+    browser.awaitText("lentil soup");
+    String lunch = browser.address();
+
+    browser.click("Sign out");
+    browser.awaitText("You are signed out.");
+    browser.open(lunch);
+    assertThat(browser.count("script[src*=page]")).as("the node serves no page").isZero();
+  }
+
   /** Each user opens another node, because the browser keeps one user for each. */
   private static void assertPageFollowsGrants(RingUser operator, RingUser lister) {
     String first = JVMS.node(1).client().address() + "/ui";
@@ -118,7 +139,7 @@ class GrantsTest {
       signIn(browser, lister, JVMS.node(2).client().address() + "/ui");
       browser.awaitText("You need the permission “observe” to see the cluster.");
       browser.follow("Browse the data");
-      browser.awaitText("You need the permission “get_bucket_type”");
+      browser.awaitText("Your grants", "all buckets\nget, list_keys");
       browser.type("Bucket", "menus", Keys.ENTER);
       browser.awaitText("“index” to see the keys in order", "“get_bucket” to see the properties");
       browser.follow("lunch");
@@ -127,6 +148,8 @@ class GrantsTest {
       browser.back();
       browser.follow("Index query");
       browser.awaitText("You need the permission “index” to query this bucket.");
+
+      assertPageListsGrantsAndSignsOut(browser, operator);
     }
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -41,16 +42,38 @@ abstract class InBrowser {
 
   /** Stores a value below {@code /types}. The headers are names and texts in turn. */
   static void store(String path, String type, String value, String... headers) {
+    storeBytes(path, type, value.getBytes(StandardCharsets.UTF_8), headers);
+  }
+
+  static void storeBytes(String path, String type, byte[] value, String... headers) {
     StoreClient client = JVMS.node(1).client();
+    String quorum = path.contains("?") ? "" : "?w=all";
     HttpRequest.Builder request =
-        client.request("/types/" + path + "?w=all").header("Content-Type", type);
+        client.request("/types/" + path + quorum).header("Content-Type", type);
     if (headers.length > 0) request.headers(headers);
-    NodeResponse stored = client.send(request.PUT(BodyPublishers.ofString(value)));
+    NodeResponse stored = client.send(request.PUT(BodyPublishers.ofByteArray(value)));
     assertThat(stored.isAcknowledged()).as("%s", stored).isTrue();
   }
 
   static void openData(String path) {
     browser.open(page(JVMS.node(1)) + "#/types/" + path);
+  }
+
+  /** Reads a value below {@code /types}. */
+  static NodeResponse stored(String path) {
+    StoreClient client = JVMS.node(2).client();
+    return client.send(client.request("/types/" + path));
+  }
+
+  /** Opens the editor of a key. */
+  static void edit(String path) {
+    openData(path);
+    browser.click("Edit");
+    browser.awaitText("Your text");
+  }
+
+  static PageRequests requests() {
+    return new PageRequests(browser);
   }
 
   static void awaitNames(String... names) {

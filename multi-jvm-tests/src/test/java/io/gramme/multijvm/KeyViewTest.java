@@ -72,6 +72,7 @@ class KeyViewTest extends InBrowser {
     browser.click("Save");
     browser.awaitText("Your text is not saved", "(a Redis hash)");
     browser.click("Replace it with my text");
+    browser.click("Yes");
     browser.awaitText("does not write or replace hashes");
     assertThat(JVMS.node(2).client().get(ObjectPath.plain("page-redis", "word")).body())
         .isEqualTo(hash);
@@ -107,6 +108,7 @@ class KeyViewTest extends InBrowser {
     browser.savePictures("conflict");
 
     browser.click("Replace it with my text");
+    browser.click("Yes");
     browser.awaitText("Rome", "Index entries");
     NodeResponse saved = stored.get();
     assertThat(saved.body()).contains("12345678901234567890", "Rome");
@@ -250,9 +252,9 @@ class KeyViewTest extends InBrowser {
   @Test
   void createsTypeAndMapAndSendsOnlyTheDifferencesOfAnEdit() {
     createTypeOfMaps("page-carts");
-    browser.awaitText("No buckets found.");
+    browser.awaitText("No buckets found.", "store a key");
     createTypeOfMaps("page-carts");
-    browser.awaitText("the bucket type exists");
+    browser.awaitText("A bucket type with this name exists already.");
     openData("page-carts/buckets/shop/keys/ann");
     browser.awaitText("This key does not exist.");
     edit("Create", "{'n':1}");
@@ -286,7 +288,7 @@ class KeyViewTest extends InBrowser {
             .POST(BodyPublishers.ofString(json("{'update':{'n_counter':5}}"))));
     openData("page-visits/buckets/shop/keys/ann");
     edit("Edit", "{'n_counter':7}");
-    browser.repeatAndLosePosts();
+    requests().repeatAndLosePosts();
     browser.click("Save");
     browser.awaitText("The change is not confirmed, and may be stored.");
     browser.click("Save");

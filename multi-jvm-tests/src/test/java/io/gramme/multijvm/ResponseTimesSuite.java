@@ -11,6 +11,8 @@ import org.junit.platform.suite.api.Suite;
   ClusterViewTest.class,
   BucketViewTest.class,
   KeyViewTest.class,
+  EditorTest.class,
+  UnsavedTextTest.class,
   OverviewTest.class,
   AnyNodeServesEveryKeyTest.class,
   NodeLossTest.class,

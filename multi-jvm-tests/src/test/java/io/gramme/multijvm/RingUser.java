@@ -3,6 +3,7 @@ package io.gramme.multijvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.cluster.access.User;
+import java.util.List;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -37,11 +38,14 @@ record RingUser(String name, String secret, SSLContext trusted) {
 
   /** Adds a user with permissions on all buckets. */
   RingUser add(NodeProcess node, String other, String permissions) {
+    return add(node, other, permissions, List.of("any"));
+  }
+
+  /** Adds a user with the same permissions on some scopes. */
+  RingUser add(NodeProcess node, String other, String permissions, List<String> scopes) {
     NodeResponse added = post(node, "/admin/users", "{\"name\":\"" + other + "\"}");
-    post(
-        node,
-        "/admin/grants",
-        "{\"user\":\"%s\",\"permissions\":[%s],\"on\":\"any\"}".formatted(other, permissions));
+    String grant = "{\"user\":\"%s\",\"permissions\":[%s],\"on\":\"%s\"}";
+    for (String on : scopes) post(node, "/admin/grants", grant.formatted(other, permissions, on));
     return new RingUser(other, secretIn(added), trusted);
   }
 

@@ -65,6 +65,13 @@ record CheckedClient(Client client, Decision.Allowed decision, RequestCheck chec
   }
 
   @Override
+  public Optional<Caller.Known> user() {
+    return decision.isEnforced() && decision.caller() instanceof Caller.Known known
+        ? Optional.of(known)
+        : Optional.empty();
+  }
+
+  @Override
   public boolean has(Permission permission, GrantScope on) {
     return !decision.isEnforced() || check.access().allows(decision.caller(), permission, on);
   }

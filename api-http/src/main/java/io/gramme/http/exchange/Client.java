@@ -1,5 +1,6 @@
 package io.gramme.http.exchange;
 
+import io.gramme.api.access.Caller;
 import io.gramme.api.access.Peer;
 import io.gramme.api.access.Requester;
 import io.gramme.api.access.Requirement;
@@ -41,6 +42,11 @@ public interface Client {
   /** Whether a request with this permission would pass. It only informs the client. */
   default boolean has(Permission permission, GrantScope on) {
     return true;
+  }
+
+  /** The user whose grants decide the request. Empty unless permissions are enforced. */
+  default Optional<Caller.Known> user() {
+    return Optional.empty();
   }
 
   /** Checks a requirement that only the body of the request shows. Empty if the client meets it. */

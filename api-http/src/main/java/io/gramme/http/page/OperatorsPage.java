@@ -61,6 +61,7 @@ public final class OperatorsPage {
   private Response response(Request request) {
     String below = ((Route.Named) request.route()).path().substring(PATH.length());
     String name = below.isEmpty() ? "" : below.substring(1);
+    if (name.equals(PageUser.NAME)) return PageUser.of(request.client());
     if (!name.isEmpty()) return file(name).orElseGet(Response::noSuchResource);
     // The relative addresses in the page need a path without a slash at its end.
     return request.target().endsWithSlash()

@@ -1,4 +1,5 @@
 /** The body of a value as text of a limited length, whatever its content type. */
+import { decoded } from './charsets.js';
 import { formatted, isJson } from './json.js';
 import { redisEntries } from './redis.js';
 
@@ -7,8 +8,6 @@ const MAX_TEXT = 64 * 1000; // characters that it shows
 const MAX_HEX = 512; // bytes that it shows of a binary value
 const HEX_LINE = 8; // bytes; fits on a phone
 export const JSON_TYPE = /^(application\/json|[^;]*\+json)\s*(;|$)/i;
-// biome-ignore lint/suspicious/noControlCharactersInRegex: a value with such characters is not text.
-const CONTROLS = /[\0-\x08\x0e-\x1f]/;
 
 /**
  * @typedef {object} Content
@@ -25,19 +24,19 @@ const CONTROLS = /[\0-\x08\x0e-\x1f]/;
 export async function contentOf(response) {
   const { bytes, isWhole } = await beginning(response);
   const size = bytes.length;
-  const entries = isWhole && redisEntries(response.headers.get('Content-Type'), bytes);
+  const type = response.headers.get('Content-Type') ?? '';
+  const entries = isWhole && redisEntries(type, bytes);
   if (entries) {
     const text = entries.lines.join('\n');
     const isCut = entries.isCut || text.length > MAX_TEXT;
     return { size, isWhole, text: text.slice(0, MAX_TEXT), isCut, redis: entries.title };
   }
-  const stored = textIn(bytes, isWhole);
-  if (stored === null) {
+  const stored = decoded(bytes, type, isWhole)?.replace(/^\ufeff/, '');
+  if (stored === undefined) {
     const text = hexadecimal(bytes.subarray(0, MAX_HEX));
     return { size, isWhole, text, isCut: !isWhole || size > MAX_HEX, isBinary: true };
   }
-  const isDocument =
-    isWhole && JSON_TYPE.test(response.headers.get('Content-Type') ?? '') && isJson(stored);
+  const isDocument = isWhole && JSON_TYPE.test(type) && isJson(stored);
   const text = isDocument ? formatted(stored, MAX_TEXT) : stored;
   const isCut = !isWhole || text.length > MAX_TEXT;
   return {
@@ -66,16 +65,6 @@ async function beginning(response) {
     // The connection has ended, or the value does not have its content encoding.
   }
   return { bytes: new Uint8Array(await new Blob(chunks).arrayBuffer()), isWhole };
-}
-
-/** @param {Uint8Array} bytes @param {boolean} isWhole @returns {string | null} */
-function textIn(bytes, isWhole) {
-  try {
-    const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes, { stream: !isWhole });
-    return CONTROLS.test(text) ? null : text;
-  } catch {
-    return null;
-  }
 }
 
 /** Lines of hexadecimal digits, each with its printable characters. @param {Uint8Array} bytes */

@@ -8,6 +8,7 @@ import { Expiry } from './expiry.js';
 import { html } from './html.js';
 import { Indexes } from './indexes.js';
 import { keysView } from './keys.js';
+import { mayLeave } from './leaving.js';
 import { MapEditor } from './maps.js';
 import { label } from './names.js';
 import { Failed, Field, listed, submitted } from './parts.js';
@@ -28,17 +29,27 @@ import { valueView } from './value.js';
  */
 export function followAddress(show, overview) {
   let latest = 0;
+  let shown = location.hash;
+  /** A page cannot prevent a change of the address, so it puts that of its view back. */
+  const stays = () => {
+    if (mayLeave()) return false;
+    if (location.hash !== shown) history.pushState(null, '', shown);
+    return true;
+  };
   const load = async () => {
-    const number = ++latest;
+    if (stays()) return;
+    const [number, hash] = [++latest, location.hash];
     cancelRequests();
-    if (!location.hash) return show({ data: null, isLoading: false });
-    show({ isLoading: true });
-    const data = await viewOf(location.hash, await overview(), number);
+    if (hash) show({ isLoading: true });
+    const data = hash ? await viewOf(hash, await overview(), number) : null;
     // The responses of two addresses can arrive in another order.
     if (number !== latest) return;
+    // The user can type into the earlier view while this one loads.
+    if (stays()) return show({ isLoading: false });
+    shown = hash;
     const focused = document.activeElement;
     show({ data, isLoading: false });
-    if (number > 1) restoreFocus(focused?.getAttribute('name'));
+    if (data && number > 1) restoreFocus(focused?.getAttribute('name'));
   };
   addEventListener('hashchange', load);
   load();
@@ -118,7 +129,12 @@ async function partsOf(address, may, overview) {
     if (address.tab === 'index') return queryView(address, may);
     if (address.tab === 'changes') return changesView(address, may, commandLine);
     if (address.bucket) return keysView(address, may).then((keys) => [create, keys]);
-    return listed(address, 'buckets', Buckets).then((list) => html`<h2>Buckets</h2>${list}`);
+    const advice = editor
+      ? 'To begin one, enter its name under “Go to”, and store a key.'
+      : 'A bucket begins when a client updates one of its keys. The console only shows this data type.';
+    return listed(address, 'buckets', Buckets, advice).then(
+      (list) => html`<h2>Buckets</h2>${list}`,
+    );
   };
   return { main: await view(), properties };
 }
@@ -150,8 +166,12 @@ function GoTo({ address: { type = 'default', bucket, key } }) {
   const show = submitted((nameIn) =>
     open({ type: nameIn('Type') || 'default', bucket: nameIn('Bucket'), key: nameIn('Key') }),
   );
+  const requireBucket = (/** @type {Event} */ event) => {
+    const { Bucket, Key } = /** @type {HTMLFormElement} */ (event.currentTarget);
+    Bucket.setCustomValidity(Key.value && !Bucket.value ? 'Enter the bucket of this key.' : '');
+  };
   return html`
-    <form aria-labelledby="go" onSubmit=${show}>
+    <form aria-labelledby="go" onSubmit=${show} onInput=${requireBucket}>
       <h2 id="go">Go to</h2>
       <${Field} title="Type" name=${type} hint="default" />
       <${Field} title="Bucket" name=${bucket} hint="all" />

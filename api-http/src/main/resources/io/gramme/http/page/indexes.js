@@ -2,8 +2,9 @@
 import { Action } from './action.js';
 import { link, open } from './address.js';
 import { html } from './html.js';
+import { changing } from './leaving.js';
 import { typed } from './names.js';
-import { attempt, bucketPath, Failure, read, sending } from './requests.js';
+import { attempt, bucketPath, Failure, read, sending, unconfirmed } from './requests.js';
 import { Component } from './vendor/preact.mjs';
 import { count } from './words.js';
 
@@ -15,7 +16,7 @@ const BUILD_REFRESH = 1000; // milliseconds
 /** @typedef {{ address: Address, may: import('./action.js').May }} Props */
 
 /** Throws a `Failure`. @param {Address} address @returns {Promise<DeclaredIndex[]>} */
-async function readIndexes(address) {
+export async function readIndexes(address) {
   return JSON.parse(await read(`${bucketPath(address)}/indexes`, 'get_bucket')).indexes;
 }
 
@@ -129,11 +130,10 @@ export class Declare extends Component {
     const run = async () => {
       const other = (await readIndexes(address)).find((index) => index.name === name);
       if (other) throw new Failure(`The bucket has an index ${name} already, on ${other.field}.`);
-      await read(
-        `${bucketPath(address)}/indexes/${typed(name)}`,
-        'set_bucket',
-        sending('PUT', { field }),
-      );
+      const path = `${bucketPath(address)}/indexes/${typed(name)}`;
+      await changing(read(path, 'set_bucket', sending('PUT', { field }))).catch((failure) => {
+        throw unconfirmed(failure, 'Try again.');
+      });
       open(address);
     };
     const choose = (/** @type {Event} */ event) => {

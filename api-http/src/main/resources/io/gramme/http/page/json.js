@@ -75,32 +75,41 @@ export function formatted(text, limit) {
   return result;
 }
 
+/** Valid JSON without white space between its tokens. @param {string} text */
+export function compact(text) {
+  // The brackets of an empty object or array are one token.
+  return Array.from(text.matchAll(TOKEN), ([token]) => token.replace(/^([{[])\s+/, '$1')).join('');
+}
+
 /**
- * The fields of a valid object in their order, with the JSON of each value.
+ * The fields of a valid object in their order, with the compact JSON of each value.
  *
  * @param {string} text
  * @returns {Map<string, string>}
  */
 export function fields(text) {
-  return new Map(members(text).map(([name, , ...value]) => [JSON.parse(name), value.join('')]));
+  return new Map([...exactFields(text)].map(([name, json]) => [name, compact(json)]));
 }
 
-/** The JSON of each element of a valid array. @param {string} text */
+/** The compact JSON of each element of a valid array. @param {string} text */
 export function elements(text) {
-  return members(text).map((tokens) => tokens.join(''));
+  return parts(text).map(compact);
 }
 
-/** The tokens of each field of an object, or of each element of an array. @param {string} text */
-function members(text) {
+/** As `fields`, with all white space in and around each value. @param {string} text @returns {Map<string, string>} */
+export function exactFields(text) {
+  const all = parts(text);
+  return new Map(all.flatMap((name, i) => (i % 2 ? [] : [[JSON.parse(name), all[i + 1]]])));
+}
+
+/** The exact text of each element of a valid array, or of each name and value of an object. @param {string} text */
+export function parts(text) {
   const found = [];
-  let depth = 0;
-  /** @type {string[]} */
-  let member = [];
-  for (const [token] of text.matchAll(TOKEN)) {
-    if (depth === 1 && (token === ',' || nesting(token) < 0)) {
-      found.push(member);
-      member = [];
-    } else if (depth > 0) member.push(token);
+  let [depth, from] = [0, 0];
+  for (const { 0: token, index } of text.matchAll(TOKEN)) {
+    const isEnd = depth === 1 && (token === ',' || token === ':' || nesting(token) < 0);
+    if (isEnd) found.push(text.slice(from, index));
+    if (isEnd || depth === 0) from = index + 1;
     depth += nesting(token);
   }
   return found;

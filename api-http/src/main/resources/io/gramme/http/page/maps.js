@@ -1,10 +1,11 @@
 /** Creates and edits a map as JSON. A save sends only the differences, so that those of other clients remain. */
-import { open } from './address.js';
 import { Code, requireJson } from './code.js';
 import { mapOperation } from './difference.js';
-import { Editor, indented } from './editor.js';
+import { Editor } from './editor.js';
 import { html } from './html.js';
 import { fields } from './json.js';
+import { indented } from './layout.js';
+import { changing } from './leaving.js';
 import {
   bucketPath,
   Failure,
@@ -30,24 +31,23 @@ export class MapEditor extends Editor {
   /** Whether a save may have taken effect. Another one could count its increments twice. */
   isInDoubt = false;
 
-  begin = async () => {
+  async load() {
     if (this.props.context) {
       const map = fields(await read(pathOf(this.props.address), 'get'));
       this.before = map.get('value');
       this.seen = JSON.parse(map.get('context') ?? '""');
     }
     this.text = this.before ? indented(this.before) : '';
-    this.toggle();
-  };
+  }
 
-  save = async () => {
-    const address = this.target();
+  /** @param {import('./address.js').Address} address */
+  async save(address) {
     requireJson(this.text, 'Correct it.');
     if (!/^\s*\{/.test(this.text)) throw new Failure(`A map is an object, such as ${EXAMPLE}.`);
     const operation = mapOperation(this.text, this.before);
-    if (operation) await this.update(pathOf(address), operation);
-    open(address);
-  };
+    if (operation) await changing(this.update(pathOf(address), operation));
+    return true;
+  }
 
   /** @param {string} path @param {string} operation */
   async update(path, operation) {

@@ -27,6 +27,11 @@ export function entriesOf(headers) {
   }));
 }
 
+/** A response without Vary has the encoding that the client stored, and not one of the node. @param {Headers} headers */
+export function storedEncoding(headers) {
+  return headers.has('Vary') ? null : headers.get('Content-Encoding');
+}
+
 /** Each term links to the keys that have it. @param {{ address: Address, entries: IndexTerms[] }} props */
 export function Entries({ address: { type, bucket }, entries }) {
   return entries.map(
@@ -49,8 +54,7 @@ export function Entries({ address: { type, bucket }, entries }) {
 export function Metadata({ address, headers }) {
   const entries = entriesOf(headers);
   const lifetime = headers.get('X-Gramme-Expires-In');
-  // A response without Vary has the encoding that the client stored, and not one of the node.
-  const encoding = !headers.has('Vary') && headers.get('Content-Encoding');
+  const encoding = storedEncoding(headers);
   const rows = [
     ...below(headers, META).map(([name, bytes]) => [name, textOf(nameOf(bytes))]),
     ...[...(headers.get('Link') ?? '').matchAll(LINK)].map(([, path, tag]) => [

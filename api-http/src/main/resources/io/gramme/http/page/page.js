@@ -3,10 +3,12 @@
 import { Charts } from './charts.js';
 import { followAddress } from './data.js';
 import { html, render } from './html.js';
+import { mayLeave } from './leaving.js';
 import { Members, Ownership, pageOf } from './members.js';
-import { reasonOf } from './requests.js';
+import { cancelRequests, reasonOf } from './requests.js';
 import { Ring } from './ring.js';
 import { Backups, Imports, IndexBuilds, Transfers } from './transfers.js';
+import { readUser, signOut } from './user.js';
 import { duration } from './words.js';
 
 const REFRESH = 2000; // milliseconds
@@ -24,6 +26,8 @@ const TIMEOUT = 5000;
  * @property {string} search - the text that members must contain
  * @property {import('./data.js').DataView | null} data - the view that the address selects
  * @property {boolean} isLoading - whether another view of the data follows
+ * @property {User | null} user - null in a ring that does not enforce grants
+ * @property {string} farewell - replaces the page once the user signs out
  */
 
 /** @type {State} */
@@ -35,12 +39,14 @@ const state = {
   search: '',
   data: null,
   isLoading: false,
+  user: null,
+  farewell: '',
 };
 
 /** @param {Partial<State>} change */
 function update(change) {
   Object.assign(state, change);
-  render(html`<${Page} ...${state} />`, document.body);
+  render(html`<${state.farewell ? Farewell : Page} ...${state} />`, document.body);
 }
 
 /**
@@ -48,6 +54,7 @@ function update(change) {
  * requests that it receives together. A user without the permission asks once, because the node logs each refusal.
  */
 async function refresh() {
+  if (state.farewell) return;
   if (!document.hidden || (!state.overview && state.failure === null)) update(await load());
   if (isDenied(state.failure)) return;
   const period = isQuiet() ? HEALTHY_REFRESH : REFRESH;
@@ -87,9 +94,25 @@ async function load() {
   }
 }
 
+async function leave() {
+  if (!mayLeave()) return;
+  cancelRequests();
+  update({ farewell: 'Signing out…' });
+  const status = await signOut();
+  if (status === 200) return location.reload();
+  const failure = 'The node has not confirmed it. Close the browser to sign out.';
+  update({ farewell: status === 401 ? 'You are signed out.' : failure });
+}
+
+/** @param {State} state */
+function Farewell({ farewell }) {
+  document.title = 'Gramme';
+  return html`<main><h1 role="status">${farewell}</h1><p><a href="ui">Sign in</a></p></main>`;
+}
+
 /** @param {State} state */
 function Page(state) {
-  const { loadedAt, failure, data, isLoading } = state;
+  const { loadedAt, failure, data, isLoading, user } = state;
   const overview = isDenied(failure) ? null : state.overview;
   const age = (Date.now() - loadedAt) / 1000;
   const isOld = failure !== null && age > TIMEOUT / 1000;
@@ -111,6 +134,7 @@ function Page(state) {
       </nav>
       ${overview && !isData && html`<span>reported by ${overview.asked}${overview.ring && `, ring epoch ${overview.ring.epoch}`}</span>`}
       ${overview && isData && !isOld && html`<span class=${worst?.severity}>${overview.headline}</span>`}
+      ${user && html`<div class="user">${user.name} ${user.has_secret && html`<button type="button" name="Sign out" onClick=${leave}>Sign out</button>`}</div>`}
     </header>
     <main class=${overview && isOld ? 'old' : ''} aria-busy=${isLoading}>
       ${overview && isOld && html`<${OldData} overview=${overview} seconds=${age} failure=${failure} />`}
@@ -203,5 +227,6 @@ function OldData({ overview, seconds, failure }) {
     </div>`;
 }
 
+readUser().then((user) => update({ user }));
 const firstRefresh = refresh();
 followAddress(update, () => firstRefresh.then(() => state.overview));

@@ -3,6 +3,7 @@ import { link, linkWith } from './address.js';
 import { html } from './html.js';
 import { bytesOf, label, nameOf, textOf, typed } from './names.js';
 import { attempt, Failure, PAGE, position, read } from './requests.js';
+import { grantsView } from './user.js';
 
 /** @typedef {import('./address.js').Address} Address */
 
@@ -80,20 +81,25 @@ export function received(encoded) {
  * @param {Address} address
  * @param {'buckets' | 'keys'} kind
  * @param {unknown} [list] - a component with the props of `Names`
+ * @param {string} [advice] - for an empty list
  */
-export async function listed(address, kind, list = Names) {
+export async function listed(address, kind, list = Names, advice = '') {
   const { type, bucket } = address;
   const path = `types/${type}/buckets${kind === 'keys' ? `/${bucket}/keys` : ''}`;
   const query = `max=${PAGE}&encoded=true${kind === 'buckets' ? '&quorum=true' : ''}`;
   const body = await attempt(read(`${path}?${query}${position(address)}`, `list_${kind}`));
-  if (body instanceof Failure) return html`<${Failed} failure=${body} />`;
+  if (body instanceof Failure)
+    return (
+      (body.status === 403 && !bucket && (await grantsView(type))) ||
+      html`<${Failed} failure=${body} />`
+    );
   /** @type {NamePage} */
   const page = JSON.parse(body);
   const names = (page[kind] ?? []).map(received);
   /** @param {string} name */
   const addressOf = (name) => (bucket ? { type, bucket, key: name } : { type, bucket: name });
   return html`
-    ${!names.length && html`<p class="note">No ${kind} found.${!bucket && ' To begin one, enter its name under “Go to”, and store a key.'}</p>`}
+    ${!names.length && html`<p class="note">No ${kind} found. ${advice}</p>`}
     <${list} names=${names} addressOf=${addressOf} />
     ${!page.complete && html`<p class="note">The list is incomplete, because some partitions could not be read.</p>`}
     <${Pages} address=${address} continuation=${page.continuation} />`;

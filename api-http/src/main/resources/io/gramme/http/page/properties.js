@@ -1,6 +1,7 @@
 /** The properties of a type or a bucket. */
 import { html } from './html.js';
 import { fields } from './json.js';
+import { changing } from './leaving.js';
 import { Failed } from './parts.js';
 import {
   attempt,
@@ -33,7 +34,10 @@ export function setProperties(address, props) {
 
 /** Throws a `Failure`. @param {string} type @param {object} props */
 export function createType(type, props) {
-  return change(`types/${type}`, 'set_bucket_type', sending('POST', { props }));
+  return change(`types/${type}`, 'set_bucket_type', sending('POST', { props })).catch((failure) => {
+    if (!failure.detail?.startsWith('the bucket type exists')) throw failure;
+    throw new Failure('A bucket type with this name exists already.', failure.status);
+  });
 }
 
 /**
@@ -43,7 +47,7 @@ export function createType(type, props) {
  */
 async function change(path, permission, request) {
   try {
-    const response = await send(path, request);
+    const response = await changing(send(path, request));
     if (!response.ok) throw await failureOf(response, permission);
     const warning = response.headers.get('X-Gramme-Warning');
     const sentence = 'The node has stored the change, with a warning. Reload the console.';

@@ -2,9 +2,10 @@
 
 import { link, linkWith, open } from './address.js';
 import { html } from './html.js';
+import { readIndexes } from './indexes.js';
 import { readKeys } from './keys.js';
 import { Entries, entriesOf } from './metadata.js';
-import { label } from './names.js';
+import { label, typed } from './names.js';
 import { Failed, Field, Pages, received, submitted } from './parts.js';
 import { recordsOf } from './records.js';
 import { attempt, bucketPath, Failure, PAGE, position, read, send } from './requests.js';
@@ -53,21 +54,51 @@ function Form({ address }) {
     </form>`;
 }
 
-/** No request lists the indexes that clients send, so the entries of the first key serve as examples. @param {Address} address */
+/** No request lists the indexes that clients send, so the first key stands for all. Throws a `Failure`. @param {Address} address */
+async function firstKey({ type, bucket }) {
+  const [key] = (await readKeys({ type, bucket }, 1)).keys;
+  const head =
+    key && (await send(`${bucketPath({ type, bucket })}/keys/${key}`, { method: 'HEAD' }));
+  return { key, entries: head ? entriesOf(head.headers) : [] };
+}
+
+/** A query of a misspelt index is valid, and has no results. @param {Address} address */
+async function nameAdvice(address) {
+  const { type, bucket, options: { name = '' } = {} } = address;
+  const [declared, first] = await Promise.all([
+    attempt(readIndexes(address)),
+    attempt(firstKey(address)),
+  ]);
+  const known = new Set([
+    ...(declared instanceof Failure ? [] : declared.map((index) => typed(index.name))),
+    ...(first instanceof Failure ? [] : first.entries.map((entry) => entry.name)),
+  ]);
+  if (
+    [...known, typed('$key'), typed('$bucket')].some(
+      (it) => it.toLowerCase() === name.toLowerCase(),
+    )
+  )
+    return null;
+  /** @param {string} other */
+  const query = (other) =>
+    link({ type, bucket, tab: 'index', options: { ...address.options, name: other } });
+  return html`
+    <p class="note">
+      Check the name: the console finds no index “${label(name)}” in the declarations of the bucket or in its first key.
+      ${known.size > 0 && html` It finds these:${[...known].map((other) => html` <a href=${query(other)}>${label(other)}</a>`)}`}
+    </p>`;
+}
+
+/** @param {Address} address */
 async function examples({ type, bucket }) {
   const help = html`
     <p class="note">
       A query finds the keys with one term, or with a term in a range that includes both ends. A regular expression keeps only the terms that contain a match.
     </p>`;
-  const page = await attempt(readKeys({ type, bucket }, 1));
-  if (page instanceof Failure)
-    return page.status === 403 ? html`<${Failed} failure=${page} />` : help;
-  const [key] = page.keys;
-  if (!key) return help;
-  const head = await attempt(
-    send(`${bucketPath({ type, bucket })}/keys/${key}`, { method: 'HEAD' }),
-  );
-  const entries = head instanceof Failure ? [] : entriesOf(head.headers);
+  const first = await attempt(firstKey({ type, bucket }));
+  if (first instanceof Failure)
+    return first.status === 403 ? html`<${Failed} failure=${first} />` : help;
+  const { key, entries } = first;
   if (!entries.length) return help;
   return html`
     ${help}
@@ -99,6 +130,7 @@ async function results(address, may) {
       ${size ? count(size, 'result') : 'No results'}${(continuation || page.continuation) && ' on this page'}.
       ${r && ` This query has r = ${label(r)}, and can miss results.`}
     </p>
+    ${!size && !r && !continuation && !page.continuation && (await nameAdvice(address))}
     ${await recordsOf(address, may, rows)}
     <${Pages} address=${address} continuation=${page.continuation} />`;
 }

@@ -1,9 +1,9 @@
 /** Keys as a table: the top-level fields of JSON values as columns, or the beginning of other values. */
 import { link } from './address.js';
-import { readAll } from './batch.js';
+import { bytesIn, readAll } from './batch.js';
 import { html } from './html.js';
 import { Declare } from './indexes.js';
-import { fields, isJson } from './json.js';
+import { compact, fields, isJson } from './json.js';
 import { label } from './names.js';
 import { plain } from './properties.js';
 import { redisEntries, redisKind } from './redis.js';
@@ -47,17 +47,12 @@ function contentOf({ begun, error, type, json, siblings }) {
   if (siblings.length !== 1)
     return { remark: siblings.length ? `${siblings.length} siblings` : 'deleted or expired' };
   const [{ content_type: contentType, value_encoding: encoding, text }] = siblings;
-  const entries = redisKind(contentType) && redisEntries(contentType, bytesOf(siblings[0]));
+  const entries = redisKind(contentType) && redisEntries(contentType, bytesIn(siblings[0]));
   if (entries) return { text: `${redisKind(contentType)} ${entries.lines.join(', ')}` };
   if (encoding === 'base64') return { remark: 'binary value' };
   if (/^\s*\{\s*"/.test(text) && isJson(text)) return { cells: fields(text) };
+  if (encoding === 'json') return { text: compact(text) };
   return text ? { text } : { remark: 'empty value' };
-}
-
-/** @param {import('./batch.js').StoredSibling} sibling */
-function bytesOf({ value_encoding: encoding, text }) {
-  if (encoding !== 'base64') return new TextEncoder().encode(text);
-  return Uint8Array.from(atob(text), (byte) => byte.charCodeAt(0));
 }
 
 /** @typedef {{ address: Address, may: May, rows: (Result & Content)[] }} Props */

@@ -48,6 +48,8 @@ const SENTENCES = {
   index_building: 'Members are still building their indexes. Try again when they are done.',
   400: 'The node rejected the request as invalid.',
   401: 'The node does not accept your user and secret. Reload the console.',
+  409: 'The node rejected the request, because it conflicts with the state of the ring.',
+  413: 'The value is too large.',
   503: 'Too few replicas can respond, so the result could be incomplete.',
 };
 

@@ -6,6 +6,7 @@ import { isDots, typed } from './names.js';
 import { Failed, Field, Pages, valueIn } from './parts.js';
 import { createType, readProperties, summary } from './properties.js';
 import { attempt, Failure, PAGE, read } from './requests.js';
+import { grantsView } from './user.js';
 
 const COLUMNS = Object.keys(summary(new Map()));
 /** The properties of a new type, by what its keys contain. @type {Record<string, object>} */
@@ -24,7 +25,10 @@ const CONTENTS = {
 export async function typesView(address, members) {
   const body = await attempt(read('types', 'get_bucket_type'));
   if (body instanceof Failure)
-    return html`<${Failed} failure=${body}><p>To open a bucket or a key, enter its name under “Go to”.</p></${Failed}>`;
+    return (
+      (body.status === 403 && (await grantsView())) ||
+      html`<${Failed} failure=${body}><p>To open a bucket or a key, enter its name under “Go to”.</p></${Failed}>`
+    );
   /** @type {string[]} */
   const all = JSON.parse(body).types;
   const rest = all.sort().filter((type) => type > (address.options?.continuation ?? ''));

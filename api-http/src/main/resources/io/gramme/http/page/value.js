@@ -1,11 +1,13 @@
 /** One key: its value or its siblings side by side, and the responses of its replicas. */
 
+import { charsetObstacle } from './charsets.js';
 import { contentOf } from './content.js';
 import { DataType } from './datatypes.js';
-import { Delete, Editor, Keep } from './editor.js';
+import { Delete, Keep } from './discard.js';
+import { Editor } from './editor.js';
 import { html } from './html.js';
 import { MapEditor } from './maps.js';
-import { Metadata } from './metadata.js';
+import { Metadata, storedEncoding } from './metadata.js';
 import { nameOf, textOf } from './names.js';
 import { Failed } from './parts.js';
 import { attempt, bucketPath, Failure, failureOf, send } from './requests.js';
@@ -56,7 +58,9 @@ async function versionOf(path, response) {
 /** @param {Target} target @param {string} path @param {Response} response */
 async function single(target, path, response) {
   const version = await versionOf(path, response);
-  return html`<div class="versions"><${Figure} target=${target} version=${version} /></div>`;
+  // The ETag of a compressed response has a suffix.
+  const tags = [/\w+/.exec(response.headers.get('ETag')?.replace(/^W\//, '') ?? '')?.[0]];
+  return html`<div class="versions"><${Figure} target=${{ ...target, tags }} version=${version} /></div>`;
 }
 
 /** @param {Target} target @param {string} path @param {Response} list */
@@ -72,7 +76,7 @@ async function siblings(target, path, list) {
       ${common && html` Lines that not all of them have are <mark>marked</mark>.`}
     </p>
     <div class="versions">
-      ${versions.map((version) => html`<${Figure} target=${target} version=${version} common=${common} />`)}
+      ${versions.map((version) => html`<${Figure} target=${{ ...target, tags }} version=${version} common=${common} />`)}
     </div>`;
 }
 
@@ -134,20 +138,32 @@ function Figure({ target, version, common }) {
         <small>${remark(version)}</small>
         <${Metadata} address=${target.address} headers=${headers} />
         <div class="actions">
-          ${!version.isBinary && !version.redis && html`<${Editor} ...${target} tag=${tag} />`}
+          ${!obstacle(version) && html`<${Editor} ...${target} tag=${tag} />`}
           ${tag && html`<${Keep} ...${target} tag=${tag} />`}
         </div>
       </div>
     </figure>`;
 }
 
+/** Why the console cannot edit a value; empty if it can. @param {Version} version */
+function obstacle({ headers, isBinary, redis }) {
+  const encoding = storedEncoding(headers);
+  if (redis) return `A ${redis}. Change it with a Redis client.`;
+  if (isBinary)
+    return 'The value is not text, so these are its bytes. The console cannot edit them.';
+  if (encoding) return `The console cannot edit a value with the encoding ${encoding}.`;
+  return charsetObstacle(headers.get('Content-Type') ?? '');
+}
+
 /** @param {Version} version */
-function remark({ size, isWhole, isCut, isBinary, redis }) {
-  if (!size)
-    return isWhole ? 'The value is empty.' : 'The browser cannot decode or receive the value.';
+function remark(version) {
+  const { size, isWhole, isCut } = version;
+  const empty = isWhole ? 'The value is empty.' : 'The browser cannot decode or receive the value.';
   return [
-    redis ? `A ${redis}. Change it with a Redis client. ` : '',
-    isBinary ? 'The value is not text, so these are its bytes. The console cannot edit them. ' : '',
-    isCut ? 'This is only the beginning. Download the value to see all of it.' : '',
-  ].join('');
+    !size && empty,
+    obstacle(version),
+    size && isCut && 'This is only the beginning. Download the value to see all of it.',
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
