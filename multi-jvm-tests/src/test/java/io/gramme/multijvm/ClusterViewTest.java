@@ -41,7 +41,7 @@ class ClusterViewTest extends InBrowser {
     awaitSoon(
         () -> {
           assertThat(browser.element("h1").getText())
-              .startsWith("1 of 3 members is up. Requests for some keys fail.");
+              .startsWith("1 of 3 members is up. All requests fail");
           assertThat(browser.count(".problems li.critical")).isEqualTo(2);
         });
     browser.savePictures("two-unreachable");

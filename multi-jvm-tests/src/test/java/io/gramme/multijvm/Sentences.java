@@ -41,6 +41,8 @@ final class Sentences {
   /** A type whose keys are counters. Its bucket has the same name. */
   private static final String COUNTERS = "counters";
 
+  private static final Pattern FAILING =
+      Pattern.compile("Requests for some keys|All (requests|reads|writes) fail");
   private static final Pattern SENTENCE =
       Pattern.compile("((?:Reads|Writes|Listings)[a-z ]*?) in ([^.]*)\\.");
   private static final int UNAVAILABLE = 503;
@@ -143,7 +145,7 @@ final class Sentences {
               keys.forEach(
                   (bucket, some) -> observe(node.client(), bucket, some, stated, observed));
               assertThat(stated).as("%s", overview.get("problems")).isEqualTo(observed);
-              assertThat(overview.get("headline").toString().contains("Requests for some keys"))
+              assertThat(FAILING.matcher(overview.get("headline").toString()).find())
                   .isEqualTo(!observed.isEmpty());
               if (!observed.isEmpty())
                 assertThat(overview.toString()).doesNotContain("not affected");

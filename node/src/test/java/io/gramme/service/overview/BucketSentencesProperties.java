@@ -110,7 +110,8 @@ class BucketSentencesProperties {
               document.problems())
           .isEqualTo(failures);
     }
-    assertThat(document.headline().contains("Requests for some keys")).isEqualTo(isAnyFailing);
+    assertThat(document.headline().matches(".*(Requests for some keys|All \\w+ fail).*"))
+        .isEqualTo(isAnyFailing);
     if (isAnyFailing) assertThat(document.toString()).doesNotContain("not affected");
   }
 

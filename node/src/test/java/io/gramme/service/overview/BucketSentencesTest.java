@@ -37,7 +37,7 @@ class BucketSentencesTest {
   void namesBucketThatWritesToAllReplicas() {
     three.with(bucket("orders"), Map.of("w", 3)).down("cat");
     assertThat(three.headline())
-        .isEqualTo("2 of 3 members are up. Requests for some keys fail in bucket orders (w 3).");
+        .isEqualTo("2 of 3 members are up. All writes fail in bucket orders (w 3).");
     Problem problem = three.problem("member_unreachable");
     assertThat(problem.severity()).isEqualTo(Severity.CRITICAL);
     assertThat(problem.effect())

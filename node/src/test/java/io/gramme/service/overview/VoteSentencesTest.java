@@ -108,8 +108,7 @@ class VoteSentencesTest {
   @Test
   void namesMemberForWhichEnrolmentWaits() {
     three.withoutVote("bob", ALL).down("cat");
-    assertThat(three.headline())
-        .endsWith("Requests for some keys fail in bucket type names (consistent).");
+    assertThat(three.headline()).endsWith("All requests fail in bucket type names (consistent).");
     Problem problem = three.problem(ENROLLING);
     assertThat(problem.severity()).isEqualTo(Severity.CRITICAL);
     assertThat(problem.effect())

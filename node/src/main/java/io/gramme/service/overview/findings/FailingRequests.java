@@ -48,6 +48,14 @@ public record FailingRequests(int partitions, List<Affected> affected, boolean i
       return name.endsWith(CONSISTENT);
     }
 
+    /** Which requests fail for all keys: requests, reads or writes. Empty if none do. */
+    private String failingEverywhere(int partitions) {
+      boolean reads = failures.getOrDefault(RequestFailure.READS, 0) == partitions;
+      boolean writes = failures.getOrDefault(RequestFailure.WRITES, 0) == partitions;
+      if (reads) return writes ? "requests" : "reads";
+      return writes ? "writes" : "";
+    }
+
     /** Of the failures of reads, only the worst is stated. */
     private boolean states(RequestFailure failure) {
       return failures.containsKey(failure)
@@ -81,6 +89,20 @@ public record FailingRequests(int partitions, List<Affected> affected, boolean i
   /** The first affected buckets. */
   String names() {
     return names(affected);
+  }
+
+  /**
+   * A sentence such as {@code All writes fail in bucket a (w 3).} Empty unless it holds for the
+   * {@link #DEFAULT_BUCKETS}, or for all affected buckets.
+   */
+  Optional<String> forAllKeys() {
+    String kind = isEmpty() ? "" : affected.get(0).failingEverywhere(partitions);
+    List<Affected> alike =
+        affected.stream().filter(each -> each.failingEverywhere(partitions).equals(kind)).toList();
+    boolean areAlike = alike.size() == affected.size();
+    if (kind.isEmpty() || !(areAlike || hasDefaultBuckets())) return Optional.empty();
+    String where = areAlike && isEveryBucket ? "" : " in " + names(alike);
+    return Optional.of("All " + kind + " fail" + where + ".");
   }
 
   /** One clause for each kind of failure: {@code writes fail for all keys in bucket a (w 3)}. */

@@ -3,6 +3,7 @@ package io.gramme.service.overview.findings;
 import io.gramme.core.model.RequestFailure;
 import io.gramme.documents.overview.Move;
 import java.util.List;
+import java.util.Optional;
 
 /** Describes a cluster in two or three sentences. */
 public record Headline(ClusterState cluster) {
@@ -29,6 +30,8 @@ public record Headline(ClusterState cluster) {
 
   private String keys(RingHealth ring) {
     FailingRequests failing = ring.failing();
+    Optional<String> everywhere = failing.forAllKeys();
+    if (everywhere.isPresent()) return " " + everywhere.get();
     if (!failing.isEmpty()) {
       boolean isCertain = failing.has(RequestFailure.READS) || failing.has(RequestFailure.WRITES);
       if (!isCertain && cluster.isNewRing())

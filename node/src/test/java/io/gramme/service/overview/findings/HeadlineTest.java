@@ -58,8 +58,11 @@ class HeadlineTest {
   @Test
   void statesThatRequestsFailWithoutQuorum() {
     expect(
-        "1 of 3 members is up. Requests for some keys fail.",
+        "1 of 3 members is up. All requests fail.",
         cluster(TWO_DOWN, ANN, member("bob", Condition.NOT_READY), CAT_DOWN));
+    expect(
+        "1 of 3 members is up. Requests for some keys fail.",
+        cluster(Clusters.ring(1, 64, 63), ANN, member("bob", Condition.NOT_READY), CAT_DOWN));
   }
 
   @Test
