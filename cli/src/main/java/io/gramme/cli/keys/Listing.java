@@ -2,6 +2,7 @@ package io.gramme.cli.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.common.base.CharMatcher;
 import io.gramme.cli.session.Action.Option;
 import io.gramme.cli.session.Action.ParsedArguments;
 import io.gramme.cli.session.NodeResponse;
@@ -37,6 +38,14 @@ final class Listing {
   private static final String REPLACEMENT = "\uFFFD";
 
   /**
+   * Some reader of lines ends a line at each of these. A shell drops NUL, and gets another name.
+   */
+  private static final CharMatcher LINE_ENDS =
+      CharMatcher.anyOf("\n\r\0\013\f\034\035\036\u0085\u2028\u2029");
+
+  private static final CharMatcher CELL_ENDS = LINE_ENDS.or(CharMatcher.is('\t'));
+
+  /**
    * The request for a list.
    *
    * @param path with a query, to which each page adds its parameters
@@ -52,10 +61,15 @@ final class Listing {
   private final Source source;
   private final boolean isEncoded;
   private final boolean isJson;
+
+  /** Whether a terminal shows the list, whose writer escapes each separator in a name. */
+  private final boolean isEscaped;
+
   private long pageSize = PAGE_SIZE;
   private boolean hasPages;
   private long count;
   private long invalidNames;
+  private long omitted;
 
   Listing(NodeSession session, ParsedArguments parsed, Source source) {
     this.session = session;
@@ -64,6 +78,7 @@ final class Listing {
     this.source = source;
     this.isEncoded = parsed.has(KeyCommands.ENCODED.name());
     this.isJson = parsed.has("--json");
+    this.isEscaped = console.screen().ofOut() && !parsed.has(OUTPUT_FILE.name());
   }
 
   /** Returns a failure unless it has printed the whole list. */
@@ -105,7 +120,11 @@ final class Listing {
     if (isJson) output.println("],\"complete\":true}");
     if (output.checkError()) return unwritten();
     reportInvalidNames();
-    return NodeResponse.printed();
+    if (omitted == 0) return NodeResponse.printed();
+    return NodeResponse.printed(
+        HttpStatus.SC_CONFLICT,
+        "The list lacks %d of %d results, because a line break or another separator in a name would look like a further name. Add --encoded or --json."
+            .formatted(omitted, count));
   }
 
   private NodeResponse unwritten() {
@@ -159,15 +178,21 @@ final class Listing {
     if (isJson && count > 0) output.print(',');
     if (item.isObject()) item.properties().forEach(pair -> writePair(pair, output));
     else if (isJson) output.printf("%s", TextNode.valueOf(shown(item.asText())));
-    else output.println(shown(item.asText()));
+    else writeName(shown(item.asText()), output);
     count++;
+  }
+
+  private void writeName(String name, PrintWriter output) {
+    if (isEscaped || LINE_ENDS.matchesNoneOf(name)) output.println(name);
+    else omitted++;
   }
 
   private void writePair(Map.Entry<String, JsonNode> pair, PrintWriter output) {
     String term = shown(pair.getKey());
     String key = shown(pair.getValue().asText());
     if (isJson) output.printf("{%s:%s}", TextNode.valueOf(term), TextNode.valueOf(key));
-    else output.printf("%s\t%s%n", term, key);
+    else if (isEscaped || CELL_ENDS.matchesNoneOf(term + key)) output.printf("%s\t%s%n", term, key);
+    else omitted++;
   }
 
   private String shown(String name) {

@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ListCommandTest {
 
@@ -31,6 +33,27 @@ class ListCommandTest {
     assertThat(runner.run("ls", "b")).isZero();
     assertThat(runner.out()).isEqualTo("a 1\n\uFFFD\nc\n");
     assertThat(runner.err()).contains("1 names are no UTF-8", "--encoded");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"%0A", "%0D", "%00", "%0C", "%E2%80%A8"})
+  void omitsNameWithLineEndAndFails(String end) {
+    runner.nodes.respond(KEYS, 200, "{\"keys\":[\"a%09b\",\"guest" + end + "admin\",\"z\"]}");
+    assertThat(runner.run("ls", "b")).isEqualTo(1);
+    assertThat(runner.out()).isEqualTo("a\tb\nz\n");
+    assertThat(runner.err()).contains("lacks 1 of 3", "--encoded");
+    Path file = directory.resolve("keys");
+    assertThat(runner.run("ls", "b", "-o", file.toString())).isEqualTo(1);
+    assertThat(file).hasContent("a\tb\nz\n");
+    assertThat(runner.run("ls", "b", "--encoded")).isZero();
+    assertThat(runner.run("ls", "b", "--json")).isZero();
+  }
+
+  @Test
+  void omitsPairWithTab() {
+    runner.nodes.respond(KEYS, 200, "{\"keys\":[{\"x%09admin\":\"guest\"},{\"y\":\"z\"}]}");
+    assertThat(runner.run("ls", "b")).isEqualTo(1);
+    assertThat(runner.out()).isEqualTo("y\tz\n");
   }
 
   @Test
