@@ -3,8 +3,10 @@ package io.gramme.cli.copy.files;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Ascii;
+import io.gramme.cli.copy.input.JsonErrors;
 import io.gramme.cli.copy.input.JsonObjects;
 import io.gramme.cli.copy.input.Row;
 import io.gramme.core.index.SortableDecimal;
@@ -44,13 +46,16 @@ record ColumnTypes(List<String> numbers, List<String> booleans) {
       return converted(valid);
     } catch (IllegalArgumentException invalid) {
       return new Row.Invalid(row.line(), invalid.getMessage());
+    } catch (JsonProcessingException e) {
+      return new Row.Invalid(
+          row.line(), JsonErrors.excess(e).orElseThrow(() -> new UncheckedIOException(e)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   private Row converted(Row.Valid row) throws IOException {
-    JsonNode object = JsonObjects.MAPPER.readTree(row.json().bytes());
+    JsonNode object = DeclaredColumns.outline(row.json());
     Map<String, List<String>> texts = new HashMap<>(row.texts());
     Map<JsonPointer, String> cells = new HashMap<>();
     for (String column : columns().filter(texts::containsKey).toList()) {
@@ -100,8 +105,9 @@ record ColumnTypes(List<String> numbers, List<String> booleans) {
     try (JsonParser in = JsonObjects.MAPPER.createParser(json.bytes());
         JsonGenerator out = JsonObjects.MAPPER.createGenerator(bytes)) {
       while (in.nextToken() != null) {
-        String cell = cells.get(in.getParsingContext().pathAsPointer());
-        if (cell != null && in.currentToken().isScalarValue()) out.writeRawValue(cell);
+        boolean isField = in.currentToken().isScalarValue() && in.getParsingContext().inObject();
+        String cell = isField ? cells.get(in.getParsingContext().pathAsPointer()) : null;
+        if (cell != null) out.writeRawValue(cell);
         else if (in.currentToken().isNumeric()) out.writeNumber(in.getText());
         else out.copyCurrentEvent(in);
       }

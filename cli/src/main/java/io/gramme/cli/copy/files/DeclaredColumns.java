@@ -1,14 +1,19 @@
 package io.gramme.cli.copy.files;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.copy.input.ColumnNames;
+import io.gramme.cli.copy.input.JsonObjects;
 import io.gramme.cli.copy.input.Row;
 import io.gramme.cli.keys.SurveyText;
 import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.index.FieldSurvey;
 import io.gramme.core.index.IndexName;
+import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Excerpt;
 import io.gramme.core.model.Key;
@@ -23,8 +28,6 @@ import java.util.function.Supplier;
 
 /** The indexes that an import declares. It counts the rows that they cannot find. */
 final class DeclaredColumns {
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Bucket bucket;
   private final Map<String, String> fields = new TreeMap<>();
@@ -51,7 +54,7 @@ final class DeclaredColumns {
     for (Optional<Row> row = rows.next(); row.isPresent(); row = rows.next()) {
       if (!(row.get() instanceof Row.Valid valid) || !valid.texts().containsKey(column)) continue;
       try {
-        return find(JSON.readTree(valid.json().bytes()), column, JsonPointer.empty())
+        return find(outline(valid.json()), column, JsonPointer.empty())
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
@@ -65,6 +68,27 @@ final class DeclaredColumns {
     }
     throw new IllegalArgumentException(
         "--declare needs a valid row with '" + new Excerpt(column) + "'");
+  }
+
+  /** The names of an object and of those inside it. Arrays are empty, and other values null. */
+  static JsonNode outline(Blob json) throws IOException {
+    try (JsonParser parser = JsonObjects.MAPPER.createParser(json.bytes())) {
+      parser.nextToken();
+      return outline(parser);
+    }
+  }
+
+  private static JsonNode outline(JsonParser parser) throws IOException {
+    JsonNodeFactory nodes = JsonNodeFactory.instance;
+    if (parser.currentToken().isScalarValue()) return nodes.nullNode();
+    if (parser.isExpectedStartArrayToken()) {
+      parser.skipChildren();
+      return nodes.arrayNode();
+    }
+    ObjectNode object = nodes.objectNode();
+    while (parser.nextValue() != JsonToken.END_OBJECT)
+      object.set(parser.currentName(), outline(parser));
+    return object;
   }
 
   /** A dot can be a part of a name, or separate two. */

@@ -56,7 +56,9 @@ public final class FileCommands {
           "CSV: line of the header; 0: none (default: the first with the named columns).");
   static final Option COLUMNS =
       new Option(
-          "--columns", "A,B,C", "CSV: names of all columns, in place of those of the header.");
+          "--columns",
+          "A,B,C",
+          "CSV: names of all columns. Add --header-line, unless the header has these names.");
   static final Option RAGGED =
       Option.flag("--ragged", "CSV: rows can lack empty cells at their end, or have more.");
   static final Option QUOTES =

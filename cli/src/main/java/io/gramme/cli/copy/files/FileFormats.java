@@ -26,6 +26,7 @@ import io.gramme.cli.copy.input.CsvOptions;
 import io.gramme.cli.copy.input.CsvTable;
 import io.gramme.cli.copy.input.Findings;
 import io.gramme.cli.copy.input.InputFile;
+import io.gramme.cli.copy.input.InputLimits;
 import io.gramme.cli.copy.input.InvalidFileException;
 import io.gramme.cli.copy.input.JsonOptions;
 import io.gramme.cli.copy.input.JsonRows;
@@ -82,8 +83,8 @@ record FileFormats(GivenOptions given, Console console) {
   private static final Set<String> JSON_EXTENSIONS = Set.of("json", "jsonl", "ndjson");
 
   /** Opens a file, or the standard input. */
-  FileSource open(String argument) {
-    InputFile file = InputFile.open(argument, console.in(), encoding());
+  FileSource open(String argument, InputLimits limits) {
+    InputFile file = InputFile.open(argument, console.in(), encoding(), limits);
     String options =
         Stream.concat(Stream.of(TYPES, BUCKETS), OPTIONS.stream())
             .filter(given::has)

@@ -17,6 +17,7 @@ import io.gramme.cli.copy.importing.DryRun;
 import io.gramme.cli.copy.importing.ExistingKeys;
 import io.gramme.cli.copy.importing.Import;
 import io.gramme.cli.copy.importing.ImportOptions;
+import io.gramme.cli.copy.input.InputLimits;
 import io.gramme.cli.copy.riak.RiakOptions;
 import io.gramme.cli.copy.riak.RiakSource;
 import io.gramme.cli.session.Action.ParsedArguments;
@@ -48,7 +49,9 @@ record ImportCommand(NodeSession session, ParsedArguments parsed) {
           session, options, folder -> RiakSource.open(riak, folder, session.console()));
     }
     given.reject("a file", RIAK_CA, RIAK_USER, RIAK_PASSWORD);
-    try (FileSource source = new FileFormats(given, session.console()).open(parsed.first())) {
+    try (FileSource source =
+        new FileFormats(given, session.console())
+            .open(parsed.first(), InputLimits.ofThisProcess())) {
       if (given.has(DRY_RUN)) return DryRun.run(session, source, source.form(), options.isJson());
       return Import.run(session, options, folder -> source);
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.google.common.base.Utf8;
 import io.gramme.cli.copy.importing.RejectedKeyException;
+import io.gramme.cli.copy.input.JsonErrors;
 import io.gramme.cli.copy.input.JsonObjects;
 import io.gramme.cli.copy.records.Content;
 import io.gramme.core.model.Excerpt;
@@ -46,7 +47,9 @@ record StoredObject(String text, Map<String, Field> fields) {
       if (parser.nextToken() != null) throw noObject();
       return new StoredObject(text, fields);
     } catch (JsonProcessingException e) {
-      throw new RejectedKeyException("its JSON is invalid: " + new Excerpt(e.getOriginalMessage()));
+      throw new RejectedKeyException(
+          JsonErrors.excess(e)
+              .orElse("its JSON is invalid: " + new Excerpt(e.getOriginalMessage())));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

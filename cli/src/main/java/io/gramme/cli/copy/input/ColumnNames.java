@@ -58,6 +58,16 @@ public record ColumnNames(List<String> names) {
     return similar.length == 1 ? OptionalInt.of(similar[0]) : OptionalInt.empty();
   }
 
+  /** Whether more than half of the columns have the same name in both. */
+  boolean isMostly(ColumnNames other) {
+    long equal =
+        columns()
+            .filter(it -> isNamed(it) && other.isNamed(it))
+            .filter(it -> folded(nameOf(it)).equals(folded(other.nameOf(it))))
+            .count();
+    return 2 * equal > names.size();
+  }
+
   IntStream columns() {
     return IntStream.range(0, names.size());
   }

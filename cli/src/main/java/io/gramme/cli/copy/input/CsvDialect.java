@@ -3,7 +3,9 @@ package io.gramme.cli.copy.input;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.dataformat.csv.CsvFactory;
+import com.fasterxml.jackson.dataformat.csv.CsvFactoryBuilder;
 import com.fasterxml.jackson.dataformat.csv.CsvParser;
 import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import java.io.IOException;
@@ -29,9 +31,16 @@ record CsvDialect(
     boolean hasEscapes,
     Optional<String> missing) {
 
-  private static final CsvFactory EXACT = new CsvFactory();
+  private static final CsvFactory EXACT = factory().build();
   private static final CsvFactory TRIMMING =
-      CsvFactory.builder().enable(CsvParser.Feature.TRIM_SPACES).build();
+      factory().enable(CsvParser.Feature.TRIM_SPACES).build();
+
+  /** The callers limit the text, in {@link InputLimits}. */
+  private static CsvFactoryBuilder factory() {
+    return CsvFactory.builder()
+        .streamReadConstraints(
+            StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build());
+  }
 
   JsonParser parser(Reader text) throws IOException {
     CsvParser parser =
@@ -47,13 +56,14 @@ record CsvDialect(
     return parser;
   }
 
+  /** It ends at the first cell above {@link InputLimits#COLUMNS}. */
   CsvCells nextRow(JsonParser parser) throws IOException {
     List<String> cells = new ArrayList<>();
     BitSet nulls = new BitSet();
     boolean hasEmptyQuotes = false;
     long lines = 1;
     if (parser.nextToken() == JsonToken.START_ARRAY)
-      while (parser.nextToken().isScalarValue()) {
+      while (cells.size() <= InputLimits.COLUMNS && parser.nextToken().isScalarValue()) {
         boolean isNull = parser.hasToken(JsonToken.VALUE_NULL);
         String cell = parser.getText();
         nulls.set(cells.size(), isNull && missing.filter(cell::equals).isPresent());
@@ -64,9 +74,11 @@ record CsvDialect(
     return new CsvCells(cells, nulls, hasEmptyQuotes, lines);
   }
 
-  /** The cells of the first row of a text; none if its quotes are invalid. */
-  List<String> firstRow(String text) {
-    try (JsonParser parser = parser(new StringReader(text))) {
+  /** The cells of the row that begins at an offset of a text; none if its quotes are invalid. */
+  List<String> rowAt(String text, int offset) {
+    try (Reader rest = new StringReader(text);
+        JsonParser parser = parser(rest)) {
+      rest.skip(offset);
       return nextRow(parser).texts();
     } catch (JsonProcessingException e) {
       return List.of();

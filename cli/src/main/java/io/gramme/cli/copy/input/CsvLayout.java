@@ -22,6 +22,17 @@ record CsvLayout(
     return new CsvLayout(line, offset, hasHeader, title, dialect, other);
   }
 
+  /** The same table with an earlier beginning. */
+  CsvLayout from(int firstLine, int firstOffset) {
+    return new CsvLayout(firstLine, firstOffset, hasHeader, title, dialect, columns);
+  }
+
+  /** Whether a row of this table can have as many cells. */
+  boolean canHave(List<String> cells, boolean isRagged) {
+    return ColumnNames.of(cells).namedWidth() <= columns.names().size()
+        && (isRagged || cells.size() >= columns.namedWidth());
+  }
+
   /** The number of these names that belong to a column. */
   long count(List<String> names) {
     return names.stream().filter(name -> columns.find(name).isPresent()).count();

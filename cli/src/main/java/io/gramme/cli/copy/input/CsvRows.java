@@ -5,13 +5,13 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Excerpt;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -24,23 +24,25 @@ import java.util.stream.Stream;
 final class CsvRows implements Row.Reader {
 
   private static final JsonStringEncoder ENCODER = JsonStringEncoder.getInstance();
-  private static final int ADVICE_LINES = 100;
+  private static final int MIN_RULE = 3;
   private static final Pattern RULE = Pattern.compile("(?=.*(--|==))[-=+:| ]+");
   private static final Pattern ROW_COUNT =
-      Pattern.compile("\\(\\d+ (rows?|row\\(s\\))( affected)?\\)");
+      Pattern.compile("\\((\\d+) (rows?|row\\(s\\))( affected)?\\)");
 
   /**
    * A row that is not empty.
    *
    * @param isBelowGap whether an empty row precedes it, or a title below one
+   * @param excess the limit that the row exceeds; its cells are then missing
    */
-  private record Cells(long line, CsvCells row, boolean isBelowGap) {
+  private record Cells(long line, CsvCells row, boolean isBelowGap, Optional<String> excess) {
     List<String> texts() {
       return row.texts();
     }
   }
 
   private final InputFile file;
+  private final CsvLayout layout;
   private final ColumnNames columns;
   private final boolean isRagged;
 
@@ -48,9 +50,9 @@ final class CsvRows implements Row.Reader {
   private final boolean isNumbered;
 
   private final CsvDialect dialect;
-  private final Consumer<CsvCells> observer;
+  private final BiConsumer<CsvCells, CsvText.Written> observer;
   private final Map<String, Integer> wanted = new HashMap<>();
-  private final RetainedText text;
+  private final CsvText text;
   private final JsonParser parser;
   private final Optional<LaterHeaders> headers;
   private Optional<Cells> ahead = Optional.empty();
@@ -62,6 +64,8 @@ final class CsvRows implements Row.Reader {
   private final SkippedLines emptyRows =
       new SkippedLines("has only empty cells", "have only empty cells");
   private long lineBelowHeader;
+  private long rowsBelowHeader;
+  private Optional<String> excess = Optional.empty();
   private long line;
   private long nextLine;
   private Optional<String> guardedFormula = Optional.empty();
@@ -76,18 +80,18 @@ final class CsvRows implements Row.Reader {
       List<String> keys,
       List<String> names,
       boolean isRagged,
-      Consumer<CsvCells> observer) {
+      BiConsumer<CsvCells, CsvText.Written> observer) {
     this.dialect = layout.dialect();
     this.observer = observer;
     this.file = file;
     this.columns = layout.columns();
     this.isRagged = isRagged;
     this.isNumbered = keys.isEmpty();
-    this.text = new RetainedText(file);
+    this.layout = layout;
     this.nextLine = layout.line();
     names.forEach(name -> wanted.put(name, columns.find(name).orElseThrow()));
     try {
-      text.skip(layout.offset());
+      text = new CsvText(file, layout);
       parser = layout.dialect().parser(text);
     } catch (IOException e) {
       throw file.unreadable(e);
@@ -97,6 +101,7 @@ final class CsvRows implements Row.Reader {
         layout.hasHeader()
             ? Optional.of(new LaterHeaders(nextCells().texts(), columns, keyColumns))
             : Optional.empty();
+    if (excess.isPresent()) throw new InvalidFileException(file, line, excess.get() + ".");
     if (layout.hasHeader()) lineBelowHeader = nextLine;
   }
 
@@ -104,24 +109,28 @@ final class CsvRows implements Row.Reader {
   public Optional<Row> next() {
     for (Optional<Cells> next = nextUsed(false); next.isPresent(); next = nextUsed(false)) {
       Cells cells = next.get();
-      if (isRepeatedHeader(cells)) {
+      if (cells.excess().isPresent()) {
+        rowsBelowHeader++;
+        return Optional.of(new Row.Invalid(cells.line(), cells.excess().get()));
+      } else if (isRepeatedHeader(cells)) {
         repeatedHeaders.add(cells.line());
         lineBelowHeader = cells.line() + cells.row().lines();
-      } else if (cells.line() == lineBelowHeader
-          && RULE.matcher(String.join(" ", cells.texts())).matches()) {
+        rowsBelowHeader = 0;
+      } else if (cells.line() == lineBelowHeader && isRule(cells)) {
         rules.add(cells.line());
-      } else if (cells.row().usedWidth() == 1 && ROW_COUNT.matcher(cells.row().text(0)).matches()) {
+      } else if (isRowCount(cells)) {
         rowCounts.add(cells.line());
       } else if (namesKey(cells)) {
         throw new InvalidFileException(
             file,
             cells.line(),
-            "another table begins: the row has the name of the key column, and differs from the"
-                + " header. If the lines above it are a title, add --header-line "
-                + cells.line()
-                + ". Otherwise save each table in its own file. If it is a row of this table, give"
-                + " the key column another name with --columns.");
+            ("another table begins, or a cell equals the name of its column. If the lines above"
+                    + " it are a title, add --header-line %d. If it is a row of this table, give"
+                    + " the column another name with --columns and --header-line %d. Otherwise"
+                    + " save each table in its own file.")
+                .formatted(cells.line(), layout.line()));
       } else {
+        rowsBelowHeader++;
         return Optional.of(
             isTitle(cells)
                 ? new Row.Invalid(cells.line(), "the row is a title above another header")
@@ -150,6 +159,30 @@ final class CsvRows implements Row.Reader {
     return rules.sentence().or(rowCounts::sentence).isPresent();
   }
 
+  /** Dashes also stand for missing values, so a rule must underline each name, or be Markdown. */
+  private boolean isRule(Cells cells) {
+    if (!RULE.matcher(String.join(" ", cells.texts())).matches()) return false;
+    if (dialect.separator() == '|' || !layout.canHave(cells.texts(), isRagged)) return true;
+    return columns
+        .columns()
+        .filter(columns::isNamed)
+        .allMatch(
+            column -> {
+              int dashes = cells.row().text(column).strip().length();
+              int name = columns.nameOf(column).length();
+              return dashes == name || dashes >= Math.max(name, MIN_RULE);
+            });
+  }
+
+  /** A line that can also be a row must have the right number. */
+  private boolean isRowCount(Cells cells) {
+    if (cells.row().usedWidth() != 1) return false;
+    Matcher count = ROW_COUNT.matcher(cells.row().text(0));
+    return count.matches()
+        && (count.group(1).equals(Long.toString(rowsBelowHeader))
+            || !layout.canHave(cells.texts(), isRagged));
+  }
+
   private boolean isRepeatedHeader(Cells cells) {
     return headers.isPresent() && headers.get().isRepeated(cells.texts());
   }
@@ -175,7 +208,7 @@ final class CsvRows implements Row.Reader {
     boolean isBelowGap = isBelowTitle;
     for (CsvCells cells = nextCells(); !cells.texts().isEmpty(); cells = nextCells()) {
       if (cells.usedWidth() > 0 || isNumbered && cells.hasEmptyQuotes())
-        return Optional.of(new Cells(line, cells, isBelowGap));
+        return Optional.of(new Cells(line, cells, isBelowGap, excess));
       if (isNumbered && !cells.texts().equals(List.of(""))) emptyRows.add(line);
       isBelowGap = true;
     }
@@ -184,11 +217,12 @@ final class CsvRows implements Row.Reader {
 
   private CsvCells nextCells() {
     line = nextLine;
-    text.begin(text.end(), line);
     try {
       CsvCells cells = dialect.nextRow(parser);
       nextLine += cells.lines();
-      observer.accept(cells);
+      CsvText.Written written = text.take();
+      excess = written.excess();
+      observer.accept(cells, written);
       return cells;
     } catch (JsonProcessingException e) {
       throw new InvalidFileException(
@@ -204,12 +238,7 @@ final class CsvRows implements Row.Reader {
   }
 
   private String quoteAdvice() {
-    boolean hasEscapedQuote =
-        new BufferedReader(file.text())
-            .lines()
-            .skip(line - 1)
-            .limit(ADVICE_LINES)
-            .anyMatch(it -> it.contains("\\\""));
+    boolean hasEscapedQuote = text.take().text().contains("\\\"");
     String escape = "If this file writes a quote as \\\", add --escape backslash. ";
     return (hasEscapedQuote && !dialect.hasEscapes() ? escape : "")
         + "If quotes are ordinary text in this file, add --quotes off.";

@@ -40,7 +40,7 @@ public final class CsvTable {
    * @param keys the wanted columns that form the key. A row with such a name is a header
    */
   public Row.Reader rows(List<String> keys) {
-    return new CsvRows(file, layout, keys, wanted, options.isRagged(), row -> {});
+    return new CsvRows(file, layout, keys, wanted, options.isRagged(), (row, written) -> {});
   }
 
   /**

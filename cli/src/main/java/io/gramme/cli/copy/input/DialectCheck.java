@@ -1,10 +1,8 @@
 package io.gramme.cli.copy.input;
 
 import com.google.common.base.CharMatcher;
-import java.io.BufferedReader;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +41,6 @@ final class DialectCheck {
   private final CsvDialect dialect;
   private final int width;
   private final CharMatcher separator;
-  private final Iterator<String> source;
   private final Map<Sign, Long> firstLines = new EnumMap<>(Sign.class);
   private long line;
   private long joinedRows;
@@ -55,7 +52,6 @@ final class DialectCheck {
     this.dialect = layout.dialect();
     this.width = layout.columns().names().size();
     this.separator = CharMatcher.is(dialect.separator());
-    this.source = new BufferedReader(file.text()).lines().skip(layout.line() - 1L).iterator();
     this.line = layout.line();
   }
 
@@ -64,53 +60,49 @@ final class DialectCheck {
    *
    * @throws InvalidFileException at an ambiguity that no later row can remove
    */
-  void add(CsvCells row) {
-    List<String> lines = new ArrayList<>();
-    while (lines.size() < row.lines() && source.hasNext()) lines.add(source.next());
-    String raw = String.join("\n", lines);
-    if (options.hasQuotes().isEmpty()
-        && (raw.startsWith("\"")
-            || raw.contains(dialect.separator() + "\"")
-            || dialect.isPadded() && raw.contains(" \""))) addQuoted(row, lines);
-    for (String cell : row.texts()) {
-      if (cell.equals("NULL") && !isQuoted(cell, raw)) see(Sign.NULL_AS_TEXT);
-      if (dialect.hasQuotes() && cell.contains("\"")) {
-        if (!isQuoted(cell, raw) && raw.contains(cell)) addQuoteAsText(cell);
-        else if (!cell.contains("\\")) see(Sign.DOUBLED_QUOTE);
-      }
-      if (options.hasEscapes().isEmpty() && cell.contains("\\"))
-        addBackslashes(cell, isQuoted(cell, raw), row.texts().size() == width);
-    }
+  void add(CsvCells row, CsvText.Written written) {
+    if (written.excess().isEmpty()) addCells(row, written);
     line += row.lines();
   }
 
-  private boolean isQuoted(String cell, String raw) {
-    return dialect.hasQuotes()
-        && (LineCount.breaksIn(cell) > 0 || raw.contains('"' + cell.replace("\"", "\"\"") + '"'));
-  }
-
-  private void addQuoted(CsvCells row, List<String> lines) {
-    see(Sign.QUOTED_CELL);
-    List<String> used = lines.stream().filter(it -> !it.isBlank()).toList();
-    long whole = used.stream().filter(it -> looksLikeRow(it, row)).count();
-    // A few of many joined rows can have faults of their own.
-    if (whole > 1 && whole * 4 >= used.size() * 3L) {
-      see(Sign.JOINED_ROWS);
-      joinedRows++;
-    } else if (row.texts().size() == width) {
-      if (lines.size() > 1) otherRowsWithBreaks++;
-      if (lines.size() > 1 || row.texts().stream().anyMatch(separator::matchesAnyOf))
-        see(Sign.NEEDED_QUOTES);
+  private void addCells(CsvCells row, CsvText.Written written) {
+    if (options.hasQuotes().isEmpty() && !written.quoted().isEmpty())
+      addQuoted(row, written.text());
+    boolean hasEscapedQuote = dialect.hasEscapes() && written.text().contains("\\\"");
+    for (int column = 0; column < row.texts().size(); column++) {
+      String cell = row.text(column);
+      boolean isQuoted = written.quoted().get(column);
+      if (cell.equals("NULL") && !isQuoted) see(Sign.NULL_AS_TEXT);
+      if (dialect.hasQuotes() && cell.contains("\"")) {
+        if (!isQuoted && !hasEscapedQuote) addQuoteAsText(cell);
+        else if (!cell.contains("\\")) see(Sign.DOUBLED_QUOTE);
+      }
+      if (options.hasEscapes().isEmpty() && cell.contains("\\"))
+        addBackslashes(cell, isQuoted, row.texts().size() == width);
     }
   }
 
-  private boolean looksLikeRow(String text, CsvCells row) {
+  private void addQuoted(CsvCells row, String text) {
+    see(Sign.QUOTED_CELL);
+    boolean hasSeparator = row.texts().stream().anyMatch(separator::matchesAnyOf);
+    long used = text.lines().filter(it -> !it.isBlank()).count();
+    long whole =
+        text.lines().filter(it -> !it.isBlank() && looksLikeRow(it, row, hasSeparator)).count();
+    // A few of many joined rows can have faults of their own.
+    if (whole > 1 && whole * 4 >= used * 3) {
+      see(Sign.JOINED_ROWS);
+      joinedRows++;
+    } else if (row.texts().size() == width) {
+      if (row.lines() > 1) otherRowsWithBreaks++;
+      if (row.lines() > 1 || hasSeparator) see(Sign.NEEDED_QUOTES);
+    }
+  }
+
+  private boolean looksLikeRow(String text, CsvCells row, boolean hasSeparator) {
     int cells = separator.countIn(text) + 1;
     return cells == width
         || cells == row.texts().size()
-        || cells > 1
-            && dialect.separator() == '\t'
-            && row.texts().stream().anyMatch(separator::matchesAnyOf);
+        || cells > 1 && dialect.separator() == '\t' && hasSeparator;
   }
 
   private void addQuoteAsText(String cell) {

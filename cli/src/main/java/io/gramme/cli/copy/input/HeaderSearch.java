@@ -11,14 +11,16 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the header and the separator of a CSV file. The command names some columns, so this needs
  * no statistics: the header is the first line that has these columns with one of the separators.
+ *
+ * <p>It skips no line that can be a row, unless an option says so.
  */
 final class HeaderSearch {
 
-  private static final int MAX_CHARACTERS = 1 << 18;
   private static final int MAX_LINES = 100;
   private static final int MAX_TITLE_LINES = 10;
   private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
@@ -36,6 +38,11 @@ final class HeaderSearch {
   private final List<String> wanted;
   private final String head;
   private final List<Integer> title = new ArrayList<>();
+
+  /** The offsets of the lines in {@link #title}. */
+  private final List<Integer> titleOffsets = new ArrayList<>();
+
+  private int lastEmptyLine;
   private List<Character> separators;
 
   /**
@@ -45,7 +52,7 @@ final class HeaderSearch {
     this.file = file;
     this.options = options;
     this.wanted = wanted;
-    this.head = file.head(MAX_CHARACTERS);
+    this.head = file.head(InputLimits.HEADER_CHARACTERS);
     this.separators = options.separator().map(List::of).orElse(SEPARATORS);
   }
 
@@ -57,25 +64,89 @@ final class HeaderSearch {
   CsvLayout layout() {
     int given = options.headerLine().orElse(0);
     boolean isSearch = options.headerLine().isEmpty() && options.columns().isEmpty();
-    List<CsvLayout> tried = new ArrayList<>();
+    Optional<CsvLayout> nearest = Optional.empty();
     Matcher lines = LINE.matcher(head);
+    int start = 0;
+    int firstLine = 1;
     for (int line = 1; line <= Math.max(MAX_LINES, given) && lines.find(); line++) {
-      String text = lines.group(1);
-      if (line == 1 && readsSeparator(text) || EMPTY_ROW.matcher(text).matches()) continue;
-      if (given == 0 || line == given) {
-        List<CsvLayout> readings = readings(line, lines.start());
-        List<CsvLayout> fitting = readings.stream().filter(this::fits).toList();
-        if (!fitting.isEmpty()) {
-          CsvLayout found = only(fitting);
-          if (isSearch) requireNoTitle(found, lines);
-          return checked(found);
+      if (isHeadCut() && lines.end(1) == head.length()) throw tooLong(line);
+      if (line == 1 && readsSeparator(lines.group(1))) {
+        start = lines.end();
+        firstLine++;
+      } else if (EMPTY_ROW.matcher(lines.group(1)).matches()) {
+        lastEmptyLine = line;
+      } else {
+        if (given == 0 || line == given) {
+          List<CsvLayout> readings = readings(line, lines.start());
+          List<CsvLayout> fitting = readings.stream().filter(this::fits).toList();
+          if (!fitting.isEmpty()) {
+            CsvLayout found = whole(only(fitting));
+            if (isSearch) requireNoTitle(found, lines);
+            if (options.headerLine().isEmpty()) requireNoSkippedRow(found);
+            return checked(found.hasHeader() ? found : found.from(firstLine, start));
+          }
+          nearest = Stream.concat(nearest.stream(), readings.stream()).max(nearness());
+          if (!isSearch) break;
         }
-        tried.addAll(readings);
-        if (!isSearch) break;
+        title.add(line);
+        titleOffsets.add(lines.start());
       }
-      title.add(line);
     }
-    throw notFound(tried);
+    throw notFound(nearest);
+  }
+
+  private Comparator<CsvLayout> nearness() {
+    return Comparator.<CsvLayout>comparingLong(reading -> reading.count(wanted))
+        .thenComparingInt(reading -> reading.columns().names().size());
+  }
+
+  private boolean isHeadCut() {
+    return head.length() == InputLimits.HEADER_CHARACTERS;
+  }
+
+  /** A header with several lines is cut if a further character would belong to it. */
+  private CsvLayout whole(CsvLayout found) {
+    CsvDialect dialect = found.dialect();
+    if (found.columns().names().size() > InputLimits.COLUMNS)
+      throw new InvalidFileException(
+          file, found.line(), "a table has at most " + InputLimits.COLUMNS + " columns.");
+    if (isHeadCut()
+        && !dialect.rowAt(head, found.offset()).equals(dialect.rowAt(head + "x", found.offset())))
+      throw tooLong(found.line());
+    return found;
+  }
+
+  private InvalidFileException tooLong(int line) {
+    return new InvalidFileException(
+        file,
+        line,
+        "the header, or the first row of a table without one, must end within the first %d characters of the file."
+            .formatted(InputLimits.HEADER_CHARACTERS));
+  }
+
+  /** Names from an option say nothing about the first line, unless it repeats them. */
+  private void requireNoSkippedRow(CsvLayout found) {
+    if (!options.columns().isEmpty()
+        && !ColumnNames.of(options.columns()).isMostly(found.columns()))
+      throw new InvalidFileException(
+          file,
+          found.line(),
+          "the line can be a row or a header: %s. If it is a row, add --header-line 0. If --columns replaces its names, add --header-line %d."
+              .formatted(ColumnNames.shown(found.columns().names()), found.line()));
+    for (int i = 0; i < title.size(); i++) {
+      List<String> cells = found.dialect().rowAt(head, titleOffsets.get(i));
+      // A spreadsheet fills the line of a title with separators.
+      boolean isHeading =
+          title.get(i) < lastEmptyLine
+              && ColumnNames.of(cells).namedWidth() == 1
+              && found.columns().namedWidth() > 1;
+      if (!isHeading && found.canHave(cells, options.isRagged()))
+        throw new InvalidFileException(
+            file,
+            title.get(i),
+            "the line can be a row, but the header seems to be line %1$d. If the text above that is no part of the table, add --header-line %1$d. If the file has no header, add --header-line 0 and --columns A,B,C."
+                .formatted(found.line()));
+    }
   }
 
   /** A title can have the name of a column. The header below it then has more names. */
@@ -129,11 +200,10 @@ final class HeaderSearch {
   /** The layouts with a table that begins in this line, one for each separator. */
   private List<CsvLayout> readings(int line, int offset) {
     boolean hasHeader = !options.headerLine().equals(Optional.of(0));
-    String text = head.substring(offset);
     List<CsvLayout> readings = new ArrayList<>();
     for (char separator : separators) {
-      CsvDialect dialect = options.dialect(separator, hasHeader && isPadded(text, separator));
-      List<String> cells = dialect.firstRow(text);
+      CsvDialect dialect = options.dialect(separator, hasHeader && isPadded(offset, separator));
+      List<String> cells = dialect.rowAt(head, offset);
       ColumnNames columns =
           ColumnNames.of(hasHeader ? cells : Collections.nCopies(cells.size(), ""));
       readings.add(new CsvLayout(line, offset, hasHeader, List.copyOf(title), dialect, columns));
@@ -142,8 +212,8 @@ final class HeaderSearch {
   }
 
   /** A header with a space beside each separator shows that the author has aligned all cells. */
-  private boolean isPadded(String text, char separator) {
-    List<String> cells = options.dialect(separator, false).firstRow(text);
+  private boolean isPadded(int offset, char separator) {
+    List<String> cells = options.dialect(separator, false).rowAt(head, offset);
     for (int i = 1; i < cells.size(); i++)
       if (!cells.get(i).startsWith(" ")
           && !cells.get(i - 1).endsWith(" ")
@@ -189,7 +259,7 @@ final class HeaderSearch {
     return layout;
   }
 
-  private InvalidFileException notFound(List<CsvLayout> tried) {
+  private InvalidFileException notFound(Optional<CsvLayout> tried) {
     if (tried.isEmpty())
       return new InvalidFileException(
           file,
@@ -198,11 +268,7 @@ final class HeaderSearch {
               .filter(line -> line > 0)
               .map(line -> "has no header in line " + line + ".")
               .orElse("is empty."));
-    CsvLayout nearest =
-        Collections.max(
-            tried,
-            Comparator.<CsvLayout>comparingLong(reading -> reading.count(wanted))
-                .thenComparingInt(reading -> reading.columns().names().size()));
+    CsvLayout nearest = whole(tried.get());
     if (options.columns().isEmpty()) return lacksColumn(nearest, "The line has");
     return new InvalidFileException(
         file,

@@ -48,9 +48,12 @@ public final class InputFile implements AutoCloseable {
   private final String name;
   private final FileChannel channel;
   private final Optional<Charset> encoding;
+  private final InputLimits limits;
   private long position;
 
-  private InputFile(String name, FileChannel channel, Optional<Charset> encoding) {
+  private InputFile(
+      String name, FileChannel channel, Optional<Charset> encoding, InputLimits limits) {
+    this.limits = limits;
     this.name = name;
     this.channel = channel;
     this.encoding = encoding;
@@ -65,14 +68,20 @@ public final class InputFile implements AutoCloseable {
    */
   public static InputFile open(
       String argument, InputStream standardInput, Optional<Charset> encoding) {
+    return open(argument, standardInput, encoding, InputLimits.ofThisProcess());
+  }
+
+  /** The same with other limits than those of this process. */
+  public static InputFile open(
+      String argument, InputStream standardInput, Optional<Charset> encoding, InputLimits limits) {
     Path path = Path.of(argument);
     try {
       if (argument.equals(STANDARD_INPUT))
-        return new InputFile("The input", copy(standardInput), encoding);
+        return new InputFile("The input", copy(standardInput), encoding, limits);
       if (Files.isRegularFile(path))
-        return new InputFile(argument, FileChannel.open(path), encoding);
+        return new InputFile(argument, FileChannel.open(path), encoding, limits);
       try (InputStream pipe = Files.newInputStream(path)) {
-        return new InputFile(argument, copy(pipe), encoding);
+        return new InputFile(argument, copy(pipe), encoding, limits);
       }
     } catch (IOException e) {
       throw new IllegalArgumentException(
@@ -100,6 +109,10 @@ public final class InputFile implements AutoCloseable {
   /** The name in messages. */
   public String name() {
     return name;
+  }
+
+  InputLimits limits() {
+    return limits;
   }
 
   /** The extension in lower case, without {@code .gz}. */
@@ -163,9 +176,12 @@ public final class InputFile implements AutoCloseable {
   /** The first characters of the text. */
   public String head(int maxCharacters) {
     StringBuilder head = new StringBuilder();
+    char[] part = new char[BUFFER_BYTES];
     try (Reader text = text()) {
-      for (int c = text.read(); c >= 0 && head.length() < maxCharacters; c = text.read())
-        head.append((char) c);
+      for (int count = 0; count >= 0 && head.length() < maxCharacters; ) {
+        count = text.read(part, 0, Math.min(part.length, maxCharacters - head.length()));
+        head.append(part, 0, Math.max(count, 0));
+      }
       return head.toString();
     } catch (IOException e) {
       throw unreadable(e);

@@ -36,6 +36,7 @@ final class JsonFields {
   private final List<String> names = new ArrayList<>();
   private final Set<String> leaves = new LinkedHashSet<>();
   private final Set<String> tables = new LinkedHashSet<>();
+  private int terms;
 
   /**
    * Reads an object from its first token to its last.
@@ -79,8 +80,13 @@ final class JsonFields {
       while (parser.nextToken() != JsonToken.END_ARRAY) readValue(parser, path, depth);
     } else {
       list(leaves, path);
-      if (counts && !parser.hasToken(JsonToken.VALUE_NULL))
-        texts.get(path).addAll(Row.trimmed(parser.getText()));
+      if (!counts || parser.hasToken(JsonToken.VALUE_NULL)) return;
+      if (++terms > InputLimits.TERMS)
+        throw new ExcessException(
+            "the row has more than %d terms, with those of '%s'"
+                .formatted(InputLimits.TERMS, new Excerpt(path)),
+            true);
+      texts.get(path).addAll(Row.trimmed(parser.getText()));
     }
   }
 

@@ -13,7 +13,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.base.CharMatcher;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Excerpt;
-import io.gramme.core.model.PrintableText;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +54,9 @@ public final class JsonObjects {
   private final InputFile file;
   private final RetainedText text;
   private final Optional<SelectedArray> array;
-  private NameCheckingParser parser;
+  private final boolean keepsElements;
+  private final JsonFactory parsers;
+  private RecordParser parser;
   private Place parserStart;
 
   /** The end of the latest record; empty inside an array, where no new parser can begin. */
@@ -64,14 +65,23 @@ public final class JsonObjects {
   private Optional<Boolean> isJsonLines = Optional.empty();
   private long line;
 
+  /** For a reader that makes trees. */
   public JsonObjects(InputFile file) {
-    this(file, Optional.empty());
+    this(file, Optional.empty(), true);
   }
 
   /**
+   * For a reader of rows.
+   *
    * @param path the place of the array with the objects inside each document
    */
   JsonObjects(InputFile file, Optional<String> path) {
+    this(file, path, false);
+  }
+
+  private JsonObjects(InputFile file, Optional<String> path, boolean keepsElements) {
+    this.keepsElements = keepsElements;
+    this.parsers = parsers(file.limits());
     this.file = file;
     this.text = new RetainedText(file);
     this.array = path.map(it -> new SelectedArray(file, it));
@@ -82,10 +92,21 @@ public final class JsonObjects {
     }
   }
 
+  /** They read beyond {@link InputLimits#LEVELS}, to find the end of a record that is too deep. */
+  private static JsonFactory parsers(InputLimits limits) {
+    StreamReadConstraints constraints =
+        StreamReadConstraints.builder()
+            .maxNestingDepth(100 * InputLimits.LEVELS)
+            .maxStringLength(limits.textCharacters())
+            .build();
+    JsonFactory parsers = MAPPER.getFactory().rebuild().streamReadConstraints(constraints).build();
+    return parsers.setCodec(MAPPER);
+  }
+
   private void startAt(Place place) throws IOException {
     text.seek(place.offset());
-    text.begin(place.offset(), place.line());
-    parser = new NameCheckingParser(MAPPER.createParser(text));
+    text.begin(place.offset());
+    parser = new RecordParser(parsers.createParser(text), file.limits(), keepsElements);
     parserStart = place;
     boundary = Optional.of(place);
   }
@@ -93,44 +114,60 @@ public final class JsonObjects {
   /**
    * Reads the next object; empty at the end of the file.
    *
+   * @param onExcess makes the result for an object above a limit from its cause
    * @throws InvalidFileException if the text is not JSON, or has another value than an object
    */
-  public <T> Optional<T> next(ObjectReader<T> reader) {
-    return next(reader, Optional.empty());
+  public <T> Optional<T> next(ObjectReader<T> reader, Function<String, T> onExcess) {
+    return next(reader, onExcess, false);
   }
 
   /**
-   * The same for a reader that can continue.
+   * The same for a reader that can continue after an invalid line of JSON Lines.
    *
-   * @param onBadLine makes the result for an invalid line of JSON Lines from its cause
+   * @param onRejected makes the result for an object that cannot be read from its cause
    */
-  <T> Optional<T> next(ObjectReader<T> reader, Optional<Function<String, T>> onBadLine) {
+  <T> Optional<T> next(
+      ObjectReader<T> reader, Function<String, T> onRejected, boolean skipsBadLines) {
     try {
       while (true) {
         try {
           if (!findsObject()) return Optional.empty();
-          T object = reader.read(parser);
+          T object = read(reader, onRejected);
           endObject();
           return Optional.of(object);
         } catch (JsonProcessingException e) {
-          if (skipsMark()) continue;
-          boolean endsEarly =
-              isCut(e)
-                  || line > 0 && lineOf(parser.currentLocation()) > line
-                  || e.getOriginalMessage().matches("(?s).*CTRL-CHAR, code 1[03]\\).*");
-          if (onBadLine.isEmpty() || !skipsLine()) throw invalid(e);
-          return Optional.of(
-              onBadLine
-                  .get()
-                  .apply(
-                      endsEarly
-                          ? "the line ends inside its object. It is cut"
-                          : "invalid JSON: " + causeOf(e)));
+          Optional<String> excess = JsonErrors.excess(e);
+          if (excess.isEmpty() && skipsMark()) continue;
+          String cause = excess.orElseGet(() -> causeInLine(e));
+          if (!(skipsBadLines || excess.isPresent()) || !skipsLine()) throw invalid(e);
+          return Optional.of(onRejected.apply(cause));
         }
       }
+    } catch (ExcessException e) {
+      throw invalid(e);
     } catch (IOException e) {
       throw file.unreadable(e);
     }
+  }
+
+  private <T> T read(ObjectReader<T> reader, Function<String, T> onExcess) throws IOException {
+    try {
+      return reader.read(parser);
+    } catch (ExcessException e) {
+      if (!e.canReadOn()) throw e;
+      parser.skipRecord();
+      return onExcess.apply(e.getOriginalMessage());
+    }
+  }
+
+  private String causeInLine(JsonProcessingException failure) {
+    boolean endsEarly =
+        isCut(failure)
+            || line > 0 && lineOf(parser.currentLocation()) > line
+            || failure.getOriginalMessage().matches("(?s).*CTRL-CHAR, code 1[03]\\).*");
+    return endsEarly
+        ? "the line ends inside its object. It is cut"
+        : "invalid JSON: " + JsonErrors.cause(failure);
   }
 
   private boolean findsObject() throws IOException {
@@ -140,7 +177,7 @@ public final class JsonObjects {
         line = lineOf(parser.currentTokenLocation());
         if (!parser.hasToken(JsonToken.START_OBJECT))
           throw new JsonParseException(parser, NO_OBJECT);
-        text.begin(boundary.map(Place::offset).orElse(offset()), line);
+        text.begin(boundary.map(Place::offset).orElse(offset()));
         parser.beginRecord();
         return true;
       }
@@ -171,7 +208,7 @@ public final class JsonObjects {
   private void passEnd() {
     Place end = new Place(offset() + 1, lineOf(parser.currentTokenLocation()));
     boundary = parser.getParsingContext().inRoot() ? Optional.of(end) : Optional.empty();
-    text.begin(end.offset(), end.line());
+    text.begin(end.offset());
   }
 
   /** Each of several joined files can begin with a byte order mark. */
@@ -189,7 +226,8 @@ public final class JsonObjects {
     if (isJsonLines.isEmpty()) isJsonLines = Optional.of(beginsLikeJsonLines());
     if (!isJsonLines.get()) return false;
     Place bad = behind(SPACE, boundary.get());
-    Place next = behind(SPACE, behind(LINE_END.negate(), bad));
+    Place next =
+        behind(SPACE, new Place(text.discard(LINE_END.negate(), bad.offset()), bad.line()));
     if (text.charAt(next.offset()) >= 0 && INDENT.matches((char) text.charAt(next.offset() - 1)))
       return false;
     line = bad.line();
@@ -253,25 +291,24 @@ public final class JsonObjects {
 
   private InvalidFileException invalid(JsonProcessingException failure) {
     long at = lineOf(parser.currentLocation());
+    Optional<String> excess = JsonErrors.excess(failure);
+    if (excess.isPresent())
+      return new InvalidFileException(
+          file,
+          line > 0 ? line : at,
+          excess.get() + ". For rows inside a document, add --rows PATH.");
     if (failure.getOriginalMessage().equals(NO_OBJECT))
       return new InvalidFileException(file, line, NO_OBJECT + ". For CSV, add --format csv.");
     if (isCut(failure))
       return new InvalidFileException(
           file, line > 0 ? line : at, "the file ends inside an object or array. It is cut.");
     String begin = line > 0 && line < at ? ", in the object that begins in line " + line : "";
-    return new InvalidFileException(file, at, "invalid JSON" + begin + ": " + causeOf(failure));
+    return new InvalidFileException(
+        file, at, "invalid JSON" + begin + ": " + JsonErrors.cause(failure));
   }
 
   private static boolean isCut(JsonProcessingException failure) {
     return failure instanceof JsonEOFException
         || failure.getOriginalMessage().contains("end-of-input");
-  }
-
-  /** Leaves out the parser's advice, which names its own settings. */
-  private static String causeOf(JsonProcessingException failure) {
-    return PrintableText.of(
-        failure
-            .getOriginalMessage()
-            .replaceFirst("(?s)[:(]? *(enable `|\\(not rec|\\(for ).*", ""));
   }
 }

@@ -68,13 +68,12 @@ public final class JsonRows implements Row.Reader {
 
   @Override
   public Optional<Row> next() {
-    return objects.next(
-        typed.isPresent() ? this::readTyped : this::read, Optional.of(this::invalid));
+    return objects.next(typed.isPresent() ? this::readTyped : this::read, this::invalid, true);
   }
 
   private Row read(JsonParser parser) throws IOException {
     long start = objects.offset();
-    Row row = row(new JsonFields(parser, columns, first.isEmpty()), objects.textFrom(start));
+    Row row = row(new JsonFields(parser, columns, first.isEmpty()), textFrom(start));
     return objects.ambiguity().<Row>map(this::invalid).orElse(row);
   }
 
@@ -83,7 +82,7 @@ public final class JsonRows implements Row.Reader {
     parser.skipChildren();
     if (objects.ambiguity().isPresent()) return invalid(objects.ambiguity().get());
     try {
-      String json = typed.orElseThrow().unwrap(objects.textFrom(start));
+      String json = typed.orElseThrow().unwrap(textFrom(start));
       try (JsonParser plain = JsonObjects.MAPPER.createParser(json)) {
         plain.nextToken();
         return row(new JsonFields(plain, columns, first.isEmpty()), json);
@@ -91,6 +90,12 @@ public final class JsonRows implements Row.Reader {
     } catch (IllegalArgumentException otherForm) {
       return invalid(otherForm.getMessage());
     }
+  }
+
+  private String textFrom(long start) throws ExcessException {
+    if (objects.offset() - start >= file.limits().rowCharacters())
+      throw new ExcessException(file.limits().rowTooLong(), true);
+    return objects.textFrom(start);
   }
 
   private Row row(JsonFields fields, String json) {

@@ -16,11 +16,15 @@ final class LaterHeaders {
   LaterHeaders(List<String> first, ColumnNames columns, List<Integer> keyColumns) {
     this.first = ColumnNames.of(first);
     this.columns = columns;
-    this.keyColumns = keyColumns;
+    this.keyColumns = columns.namedWidth() == 1 ? List.of(0) : keyColumns;
   }
 
-  /** Whether the row equals the first header, apart from empty cells at its end. */
+  /**
+   * Whether the row equals the first header, apart from empty cells at its end. A single cell can
+   * do so by chance.
+   */
   boolean isRepeated(List<String> cells) {
+    if (columns.namedWidth() == 1) return false;
     if (!cells.get(0).contains(first.names().get(0))) return false;
     ColumnNames names = ColumnNames.of(cells);
     int width = first.namedWidth();

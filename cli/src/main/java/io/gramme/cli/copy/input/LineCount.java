@@ -13,18 +13,19 @@ final class LineCount {
 
   /** Adds the first characters of an array. */
   void add(char[] text, int length) {
-    for (int i = 0; i < length; i++) {
-      char c = text[i];
-      if (c == '\r' || c == '\n' && previous != '\r') line++;
-      previous = c;
-    }
+    for (int i = 0; i < length; i++) add(text[i]);
+  }
+
+  private void add(char c) {
+    if (c == '\r' || c == '\n' && previous != '\r') line++;
+    previous = c;
   }
 
   /** Counts the line ends inside a text. */
   static long breaksIn(String text) {
     if (text.indexOf('\n') < 0 && text.indexOf('\r') < 0) return 0;
     LineCount count = new LineCount();
-    count.add(text.toCharArray(), text.length());
+    for (int i = 0; i < text.length(); i++) count.add(text.charAt(i));
     return count.line - 1;
   }
 }

@@ -10,10 +10,6 @@ import java.io.Reader;
  */
 final class RetainedText extends Reader {
 
-  /** A record is in memory several times: as text, as a tree, and as bytes. */
-  private static final long MAX_CHARACTERS =
-      Math.min(1 << 29, Runtime.getRuntime().maxMemory() / 12);
-
   private static final int MIN_DISCARD = 1 << 15;
   private static final int PART_CHARACTERS = 4_000;
 
@@ -24,7 +20,6 @@ final class RetainedText extends Reader {
   private long start;
   private long position;
   private boolean isAtEnd;
-  private long line = 1;
 
   RetainedText(InputFile file) {
     this.file = file;
@@ -32,16 +27,10 @@ final class RetainedText extends Reader {
   }
 
   /** Begins a record. Earlier characters are no longer available. */
-  void begin(long offset, long firstLine) {
-    line = firstLine;
+  void begin(long offset) {
     if (offset - start < MIN_DISCARD) return;
     retained.delete(0, (int) (offset - start));
     start = offset;
-  }
-
-  /** The offset behind the last character that the parser has received. */
-  long end() {
-    return position;
   }
 
   /** Continues at an offset of the current record, for a new parser. */
@@ -65,6 +54,14 @@ final class RetainedText extends Reader {
     return next;
   }
 
+  /** The same for a text of any length. Earlier characters are no longer available. */
+  long discard(CharMatcher skipped, long offset) throws IOException {
+    for (long next = offset; ; next++) {
+      if (next - start == retained.length()) begin(next);
+      if (charAt(next) < 0 || !skipped.matches((char) charAt(next))) return next;
+    }
+  }
+
   /** The characters of the current record from one offset to before another. */
   String between(long from, long to) {
     return retained.substring((int) (from - start), (int) (to - start));
@@ -81,15 +78,8 @@ final class RetainedText extends Reader {
   }
 
   private void readPart() throws IOException {
-    if (retained.length() > MAX_CHARACTERS)
-      throw new InvalidFileException(
-          file,
-          line,
-          "the record has more than %d characters. A closing quote or brace is missing, or the"
-                  .formatted(MAX_CHARACTERS)
-              + " command needs more memory, for example GRAMME_CLI_HEAP=1g."
-              + " For CSV without quoting, add --quotes off. For rows inside a document of JSON,"
-              + " add --rows PATH.");
+    if (retained.length() > file.limits().recordCharacters())
+      throw new ExcessException(file.limits().recordTooLong(), false);
     int count = text.read(part);
     isAtEnd = count < 0;
     if (count > 0) retained.append(part, 0, count);

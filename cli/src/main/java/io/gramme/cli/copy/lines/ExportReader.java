@@ -72,13 +72,20 @@ public final class ExportReader {
 
   /** Whether a JSON file begins with a line of an export, and not with an object of its own. */
   public static boolean isExport(InputFile file) {
-    JsonNode first =
-        new JsonObjects(file)
-            .<JsonNode>next(JsonParser::readValueAsTree)
-            .orElse(TextNode.valueOf(""));
+    ObjectNode first = JsonObjects.MAPPER.createObjectNode();
+    new JsonObjects(file).next(parser -> readNames(parser, first), excess -> first);
     return first.has(FORMAT)
         || first.has(PROPS) && (first.has(TYPE) || first.has(BUCKET)) && !first.has(KEY)
         || first.has(BUCKET) && first.has(KEY) && (first.has(SIBLINGS) || first.has(DATA_TYPE));
+  }
+
+  private static JsonNode readNames(JsonParser parser, ObjectNode names) throws IOException {
+    while (parser.nextToken() == JsonToken.FIELD_NAME) {
+      names.putNull(parser.currentName());
+      parser.nextToken();
+      parser.skipChildren();
+    }
+    return names;
   }
 
   /**
@@ -87,9 +94,9 @@ public final class ExportReader {
    * @throws InvalidFileException if the file is not JSON, or lacks lines
    */
   public Optional<Item> next() {
-    for (var line = objects.next(this::readLine);
+    for (var line = objects.next(this::readLine, TextNode::valueOf);
         line.isPresent();
-        line = objects.next(this::readLine)) {
+        line = objects.next(this::readLine, TextNode::valueOf)) {
       if (!line.get().has(FORMAT) && !line.get().has(END)) return Optional.of(item(line.get()));
       if (objects.ambiguity().isPresent()) throw invalid(objects.ambiguity().get() + ".");
       if (line.get().has(FORMAT)) begin(line.get());
@@ -110,7 +117,8 @@ public final class ExportReader {
     List<Item.Properties> types = new ArrayList<>();
     try {
       while (types.size() < BucketCatalog.MAX_ENTRIES) {
-        Optional<JsonNode> line = reader.objects.next(ExportReader::readWithoutContent);
+        Optional<JsonNode> line =
+            reader.objects.next(ExportReader::readWithoutContent, TextNode::valueOf);
         if (line.isEmpty()) break;
         if (line.get().has(FORMAT) || line.get().has(END)) reader.onBoundary(line.get());
         else if (line.get().has(PROPS)
@@ -162,8 +170,13 @@ public final class ExportReader {
     return new InvalidFileException(file, objects.line(), cause);
   }
 
+  /** A text in place of the tree names the limit that the line exceeds. */
   private Item item(JsonNode tree) {
     String origin = "line " + objects.line();
+    if (tree.isTextual()) {
+      keys++;
+      return new Item.Rejected(origin, tree.textValue());
+    }
     try {
       boolean isEncoded = new Part(ENCODED, tree.path(ENCODED), new TextCode(false)).isTrue();
       Part line = new Part("the line", tree, new TextCode(isEncoded));

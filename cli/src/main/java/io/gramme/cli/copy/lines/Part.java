@@ -48,7 +48,8 @@ record Part(String name, JsonNode node, TextCode code) {
   List<Part> elements() {
     require(node.isArray() || node.isMissingNode(), "an array");
     List<Part> elements = new ArrayList<>(node.size());
-    for (JsonNode it : node) elements.add(new Part("an element of " + name, it, code));
+    String element = "an element of " + name;
+    for (JsonNode it : node) elements.add(new Part(element, it, code));
     return elements;
   }
 

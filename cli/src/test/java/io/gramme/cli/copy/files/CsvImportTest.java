@@ -206,7 +206,7 @@ class CsvImportTest {
     assertThat(read(file).shown())
         .containsExactly("1 {'id':'1','city':'Oslo'}", "2 {'id':'2','city':'Rome'}");
     assertThat(read(file).notes()).contains("Line 3 repeats the header");
-    assertThat(read(file, "--columns town,id").shown()).hasSize(2);
+    assertThat(read(file, "--columns town,id", "--header-line 1").shown()).hasSize(2);
   }
 
   @ParameterizedTest
@@ -236,7 +236,7 @@ class CsvImportTest {
 
   @Test
   void readsKeyThatEqualsItsHeaderWhenColumnHasAnotherName() {
-    assertThat(rows("word,n\nword,7\n", "--columns id,n"))
+    assertThat(rows("word,n\nword,7\n", "--columns id,n", "--header-line 1"))
         .containsExactly("word {'id':'word','n':'7'}");
   }
 

@@ -2,6 +2,7 @@ package io.gramme.cli.copy.files;
 
 import io.gramme.api.metadata.Metadata;
 import io.gramme.cli.copy.importing.Item;
+import io.gramme.cli.copy.input.InputLimits;
 import io.gramme.cli.copy.records.Content;
 import io.gramme.cli.session.Action.ParsedArguments;
 import io.gramme.cli.terminal.Console;
@@ -27,6 +28,10 @@ record ReadFile(List<Item> items, String notes, String fingerprint) {
 
   /** Reads a file. Each option is a name, or a name, a space and a value. */
   static ReadFile of(byte[] bytes, String... options) {
+    return of(new InputLimits(256 << 20), bytes, options);
+  }
+
+  static ReadFile of(InputLimits limits, byte[] bytes, String... options) {
     Map<String, List<String>> values = new HashMap<>();
     for (String option : options) {
       List<String> parts = List.of(option.split(" ", 2));
@@ -44,7 +49,7 @@ record ReadFile(List<Item> items, String notes, String fingerprint) {
             new ByteArrayInputStream(bytes),
             Console.Screen.NONE);
     GivenOptions given = new GivenOptions(new ParsedArguments(List.of(), values));
-    try (FileSource source = new FileFormats(given, console).open("-")) {
+    try (FileSource source = new FileFormats(given, console).open("-", limits)) {
       List<Item> items = new ArrayList<>();
       for (Optional<Item> item = source.next(); item.isPresent(); item = source.next())
         items.add(item.get());
