@@ -68,7 +68,7 @@ public record HttpSettings(
    */
   public static HttpSettings from(Config root) {
     ConfigReader http = new ConfigReader(root, "gramme.http");
-    Limits limits = limits(http);
+    Limits limits = limits(http, stateBytes(root));
     ListenerSettings listener = listener(http, limits.maxTimeout());
     return new HttpSettings(
         http.host("host"),
@@ -93,7 +93,12 @@ public record HttpSettings(
             .formatted(reapDelay.toSeconds(), limits.maxTimeout().toSeconds()));
   }
 
-  private static Limits limits(ConfigReader http) {
+  private static Optional<Long> stateBytes(Config root) {
+    if (!root.hasPath("gramme.limits.state-bytes")) return Optional.empty();
+    return Optional.of(new ConfigReader(root, "gramme.limits").positiveBytes("state-bytes"));
+  }
+
+  private static Limits limits(ConfigReader http, Optional<Long> stateBytes) {
     int valueBytes = http.arrayBytes("max-value-bytes");
     int ringBytes = http.arrayBytes("max-ring-bytes");
     http.requireOrder("max-ring-bytes", ringBytes, "max-value-bytes", valueBytes);
@@ -103,6 +108,7 @@ public record HttpSettings(
     return new Limits(
         valueBytes,
         http.arrayBytesOrNone("max-metadata-bytes"),
+        stateBytes,
         http.arrayBytesOrNone("max-properties-bytes"),
         ringBytes,
         http.within("max-properties", 0, Integer.MAX_VALUE),

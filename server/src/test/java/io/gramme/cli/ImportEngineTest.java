@@ -20,6 +20,7 @@ import io.gramme.cli.session.ObjectResponse;
 import io.gramme.cli.terminal.ProgressBar;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.core.datatypes.DataValue;
+import io.gramme.core.datatypes.Field;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.DataType;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -248,6 +250,32 @@ class ImportEngineTest {
             reason -> assertThat(reason).contains("2 siblings", "allow_mult"),
             reason -> assertThat(reason).contains("line break"),
             reason -> assertThat(reason).contains("the datatype set", "ordinary values"));
+  }
+
+  @Test
+  void rejectsStateThatNoClientCanBringAbout() throws Exception {
+    ring.createType("large", "'datatype':'map'");
+    List<Item> items = List.of(map("above", 2_100_000), map("within", 2_000_000));
+
+    ImportRun run = run(LocalRing.CLIENT, options(false, true), "a", items);
+
+    JsonNode result = new ObjectMapper().readTree(run.out());
+    assertThat(result.path("copied").asInt()).isEqualTo(1);
+    assertThat(result.path("first_problems").findValuesAsText("reason"))
+        .singleElement()
+        .asString()
+        .contains("twice gramme.limits.state-bytes (1048576)");
+  }
+
+  private static Item map(String name, int bytes) {
+    TreeMap<Field, DataValue> fields = new TreeMap<>();
+    fields.put(
+        Field.parse(Blob.utf8("a_register")).orElseThrow(),
+        new DataValue.Text(Blob.wrap(new byte[bytes])));
+    return Item.Entry.of(
+        name,
+        new Key(new Bucket("large", Blob.utf8("maps")), Blob.utf8(name)),
+        new Content.Typed(DataType.MAP, new DataValue.Fields(fields)));
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.gramme.core.quorum.Quorum;
 import io.gramme.http.batch.KeyWindows;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.DeferredResponse;
+import io.gramme.http.exchange.Header;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.object.RefusalResponse;
@@ -169,6 +170,10 @@ public final class RecordsResource {
     String ring = admin.self().ringRoot().orElse("");
     RecordPage page =
         new RecordPage(ring, nowMillis, limits.maxValueBytes(), limits.maxMetadataBytes(), records);
-    return new Response(200, "application/octet-stream", List.of(), Blob.wrap(page.toBytes()));
+    List<Header> headers =
+        limits.maxStateBytes().stream()
+            .map(bytes -> new Header(RecordPage.STATE_BYTES_HEADER, bytes.toString()))
+            .toList();
+    return new Response(200, "application/octet-stream", headers, Blob.wrap(page.toBytes()));
   }
 }

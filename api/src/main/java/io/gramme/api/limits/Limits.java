@@ -1,12 +1,15 @@
 package io.gramme.api.limits;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The limits of single requests.
  *
  * @param maxValueBytes the maximum size of a value
  * @param maxMetadataBytes the maximum size of all names and texts that are stored with a value
+ * @param maxStateBytes the maximum size of a data type, which replicas enforce; empty for a server
+ *     without the settings of a node
  * @param maxPropertiesBytes the maximum size of a document that changes properties
  * @param maxRingBytes the maximum size of a request that changes or contains the ring
  * @param maxProperties the maximum number of properties of a bucket
@@ -18,6 +21,7 @@ import java.time.Duration;
 public record Limits(
     int maxValueBytes,
     int maxMetadataBytes,
+    Optional<Long> maxStateBytes,
     int maxPropertiesBytes,
     int maxRingBytes,
     int maxProperties,

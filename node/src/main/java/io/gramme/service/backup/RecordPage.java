@@ -22,6 +22,9 @@ import java.util.List;
 public record RecordPage(
     String ring, long nowMillis, int maxValueBytes, int maxMetadataBytes, List<Siblings> records) {
 
+  /** The header of a page with {@code gramme.limits.state-bytes}. */
+  public static final String STATE_BYTES_HEADER = "X-Gramme-State-Bytes";
+
   private static final int FORMAT = 1;
 
   public RecordPage {

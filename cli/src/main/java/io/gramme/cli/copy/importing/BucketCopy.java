@@ -63,6 +63,7 @@ record BucketCopy(
     Key key = loaded.entry().key();
     target.check(key, loaded.content());
     KeyChange change = KeyChange.of(loaded.content(), here, situation, run);
+    target.checkState(change.versions().dataBytes());
     if (!change.versions().isEmpty()) target.checkSize(key, here.merge(change.versions()));
     return change;
   }

@@ -117,7 +117,10 @@ final class Copy implements Mode {
       report.note(
           RingProperties.nameOf(scope)
               + ": gramme_expires_in does not apply to imported values. They keep the expiry of the source, or have none.");
-    Target target = new Target(bucket, effective, page.maxValueBytes(), page.maxMetadataBytes());
+    Optional<Long> maxStateBytes =
+        effective.dataType().flatMap(any -> properties.maxStateBytes(bucket));
+    Target target =
+        new Target(bucket, effective, page.maxValueBytes(), page.maxMetadataBytes(), maxStateBytes);
     if (effective.isConsistent())
       return new ConsistentCopy(target, claimMillis, existing, state.writer(), records, sender);
     var situation =

@@ -8,6 +8,7 @@ import io.gramme.core.causality.ImportWriter;
 import io.gramme.service.backup.RecordPage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One run of a command that chooses its keys itself, and copies them again and again. The command
@@ -44,7 +45,11 @@ public record FollowingCopy(
       Item.Entry first, BucketProperties properties, ExistingKeys existing) {
     Target target =
         new Target(
-            first.key().bucket(), properties, limits.maxValueBytes(), limits.maxMetadataBytes());
+            first.key().bucket(),
+            properties,
+            limits.maxValueBytes(),
+            limits.maxMetadataBytes(),
+            Optional.empty());
     if (properties.isConsistent())
       return new ConsistentCopy(target, 0, existing, writer, records, sender);
     var situation = new KeyChange.Situation(properties.keepsSiblings(), false, existing);

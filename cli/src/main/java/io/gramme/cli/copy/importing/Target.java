@@ -4,6 +4,7 @@ import io.gramme.api.keys.KeyRules;
 import io.gramme.cli.copy.records.Content;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.causality.Siblings;
+import io.gramme.core.datatypes.DataValue;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.Expiry;
@@ -18,11 +19,20 @@ import java.util.Optional;
  *
  * @param maxValueBytes the setting of the node
  * @param maxMetadataBytes the setting of the node
+ * @param maxStateBytes the setting of the node; empty to copy states of any size
  */
-record Target(Bucket bucket, BucketProperties properties, int maxValueBytes, int maxMetadataBytes) {
+record Target(
+    Bucket bucket,
+    BucketProperties properties,
+    int maxValueBytes,
+    int maxMetadataBytes,
+    Optional<Long> maxStateBytes) {
 
   /** Leaves room for the rest of a message between nodes. */
   private static final int MAX_RECORD_BYTES = RecordBatch.ACCEPTED_BYTES - (256 << 10);
+
+  /** An element of a state has two lengths, a count and a dot. */
+  private static final int MIN_ELEMENT_BYTES = 5;
 
   /**
    * @throws RejectedKeyException if the bucket cannot store the content
@@ -30,6 +40,8 @@ record Target(Bucket bucket, BucketProperties properties, int maxValueBytes, int
   void check(Key key, Content content) {
     if (content.equals(Content.ABSENT)) return;
     checkDataType(content);
+    if (content instanceof Content.Typed typed && typed.value() instanceof DataValue.Elements set)
+      checkState(set.values().stream().mapToLong(it -> it.size() + MIN_ELEMENT_BYTES).sum());
     int siblings = content.siblings().size();
     if (siblings > 1 && !properties.keepsSiblings())
       throw new RejectedKeyException(
@@ -49,6 +61,19 @@ record Target(Bucket bucket, BucketProperties properties, int maxValueBytes, int
     if (merged.maxEncodedBytes() > limit && new RecordBatch.Item(key, merged).bytes() > limit)
       throw new RejectedKeyException(
           "its siblings have more than the " + limit + " bytes that one frame between nodes holds");
+  }
+
+  /**
+   * Removes and concurrent adds bring a state to twice the setting, so an export can have one of
+   * that size.
+   *
+   * @throws RejectedKeyException if it is larger
+   */
+  void checkState(long bytes) {
+    if (maxStateBytes.isPresent() && bytes > 2 * maxStateBytes.get())
+      throw new RejectedKeyException(
+          "its state has at least %d bytes, which is more than twice gramme.limits.state-bytes (%d)"
+              .formatted(bytes, maxStateBytes.get()));
   }
 
   private void checkDataType(Content content) {

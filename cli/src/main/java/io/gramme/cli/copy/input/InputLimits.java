@@ -17,8 +17,7 @@ public record InputLimits(long heapBytes) {
   /** Holds the longest header of an export, also if quotes double its size. */
   static final int HEADER_CHARACTERS = 1 << 22;
 
-  static final String MORE_MEMORY =
-      ". A larger GRAMME_CLI_HEAP, such as 1g, raises this limit";
+  static final String MORE_MEMORY = ". A larger GRAMME_CLI_HEAP, such as 1g, raises this limit";
 
   public static InputLimits ofThisProcess() {
     return new InputLimits(Runtime.getRuntime().maxMemory());

@@ -1,12 +1,12 @@
 package io.gramme.cli.copy.input;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.gramme.core.model.PrintableText;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The errors of the parser, without its advice, which names its own settings. */
 public final class JsonErrors {
@@ -25,7 +25,8 @@ public final class JsonErrors {
     if (message.contains("nesting")) return Optional.of(TOO_DEEP);
     Matcher text = TEXT_LIMIT.matcher(message);
     if (text.find())
-      return Optional.of("a text has more than " + text.group(1) + " characters" + InputLimits.MORE_MEMORY);
+      return Optional.of(
+          "a text has more than " + text.group(1) + " characters" + InputLimits.MORE_MEMORY);
     return Optional.of(
         message.startsWith("Name")
             ? "a name has more than " + StreamReadConstraints.DEFAULT_MAX_NAME_LEN + " characters"

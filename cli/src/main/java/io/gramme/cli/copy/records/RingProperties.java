@@ -2,6 +2,8 @@ package io.gramme.cli.copy.records;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.base.Ascii;
+import com.google.common.primitives.Longs;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
@@ -17,10 +19,13 @@ import io.gramme.cluster.buckets.PropertyComparison.Side;
 import io.gramme.cluster.catalog.CatalogKeeper;
 import io.gramme.core.codec.PercentCode;
 import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Excerpt;
 import io.gramme.documents.Documents;
 import io.gramme.documents.KeyPresence;
+import io.gramme.service.backup.RecordPage;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -80,6 +85,17 @@ public record RingProperties(
     String what = "list the " + nameOf(scope) + " before it writes there";
     JsonNode tree = done(what, get("/admin/restore/keys" + query(scope)));
     return Documents.read(tree, KeyPresence.class).hasKeys();
+  }
+
+  /** The setting {@code gramme.limits.state-bytes}; empty if the node does not state it. */
+  public Optional<Long> maxStateBytes(Bucket bucket) {
+    ObjectPath path = path(Scope.of(bucket));
+    return exchange(
+            ObjectRequest.of("POST", path.bucketsPath() + "/" + path.bucket() + "/records")
+                .with("Content-Type", "application/octet-stream")
+                .with(RecordPage.request(List.of())))
+        .header(Ascii.toLowerCase(RecordPage.STATE_BYTES_HEADER))
+        .map(Longs::tryParse);
   }
 
   public void create(Scope type, Map<String, Object> values) {
