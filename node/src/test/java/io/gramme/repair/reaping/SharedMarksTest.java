@@ -41,6 +41,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SharedMarksTest {
 
   private static final NodeId ANN = new NodeId("ann");
+
+  /** Ahead of the clock, so that each mark is the previous one plus one. */
+  private static final long OLD = 1L << 50;
+
   private static final Duration LONG = Duration.ofHours(1);
   private static final DeletedKey CART =
       new DeletedKey(new LeafEntry(Key.of("carts", "ann"), 1), 1);
@@ -50,7 +54,7 @@ class SharedMarksTest {
   private final List<Integer> rechecked = new ArrayList<>();
   private final Queue<StoreMark> marks = new ArrayDeque<>();
   private final Ring ring = Ring.of(RingVersion.first(List.of(Member.of(ANN)), 2, 1));
-  private ReapMark disk = new ReapMark(4, 4);
+  private ReapMark disk = new ReapMark(OLD, OLD);
   private Blob nextPage = Blob.EMPTY;
   private final RunningReaps reaps =
       new RunningReaps(
@@ -79,7 +83,7 @@ class SharedMarksTest {
     confirm(1);
     storeMarks(3);
     assertThat(marks).isEmpty();
-    assertThat(disk).isEqualTo(new ReapMark(5, 5));
+    assertThat(disk).isEqualTo(new ReapMark(OLD + 1, OLD + 1));
     assertDraining(0, 1);
   }
 
@@ -96,7 +100,7 @@ class SharedMarksTest {
       while (marks.element().request() != first) marks.add(marks.remove());
       storeMarks(1);
     }
-    assertThat(disk).isEqualTo(new ReapMark(5, 5));
+    assertThat(disk).isEqualTo(new ReapMark(OLD + 1, OLD + 1));
     assertDraining(0);
   }
 
@@ -107,10 +111,10 @@ class SharedMarksTest {
     StoreMark earlier = marks.element();
     storeMarks(3);
     confirm(1);
-    earlier.replyTo().tell(new MarkStored(earlier.request(), ANN, 4, 4, 1));
+    earlier.replyTo().tell(new MarkStored(earlier.request(), ANN, OLD, OLD, 1));
     host.respond();
     storeMarks(3);
-    assertThat(disk).isEqualTo(new ReapMark(6, 6));
+    assertThat(disk).isEqualTo(new ReapMark(OLD + 2, OLD + 2));
     assertDraining(0, 1);
   }
 
