@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes to an engine in batches. It combines the waiting writes of all callers into one batch with
  * at most one sync (group commit, DeWitt et al. 1984). Reads include the waiting writes, so a read
- * whose result leaves the node must pass {@link #reads}.
+ * whose result leaves the node must pass {@link #reads}. A sync first waits briefly for the writes
+ * that it expects; see {@link Gathering}.
  *
  * <p>A thread of its own writes the batches. One exception is a write with {@link Durability#OS}
  * when nothing else waits: its caller performs it, because waking another thread takes longer. A
@@ -103,7 +104,12 @@ public final class GroupCommit implements AutoCloseable {
   /** The number of writes at the head of the queue that wait for {@link #commitPostponed}. */
   private int postponed;
 
+  /** The writes in the queue that are not buffered, and those of them that need a sync. */
   private int awaited;
+
+  private int awaitedSyncs;
+  private long firstSyncNanos;
+  private Gathering gathering = new Gathering(0, 0);
   private int unflushedObjects;
   private long unflushedBytes;
   private long lastNumber;
@@ -264,6 +270,8 @@ public final class GroupCommit implements AutoCloseable {
     unflushedObjects++;
     unflushedBytes += write.bytes();
     if (write.durability() != Durability.BUFFERED) awaited++;
+    if (write.durability() == Durability.SYNC && awaitedSyncs++ == 0)
+      firstSyncNanos = write.sinceNanos();
   }
 
   /**
@@ -275,7 +283,8 @@ public final class GroupCommit implements AutoCloseable {
     Write last = queue.getLast();
     if (queue.size() == postponed + 1 && last.durability() == Durability.OS)
       return postpone(last) ? List.of() : drain();
-    if (queue.size() == 1 || isDue(nowNanos)) work.signal();
+    boolean beginsWait = queue.size() == 1 || awaited == 1 && last.durability() == Durability.SYNC;
+    if (beginsWait || isDue(nowNanos)) work.signal();
     return List.of();
   }
 
@@ -442,9 +451,7 @@ public final class GroupCommit implements AutoCloseable {
 
   private void awaitFlush() {
     try {
-      long waitedNanos = System.nanoTime() - queue.getFirst().sinceNanos();
-      work.awaitNanos(
-          TimeUnit.MILLISECONDS.toNanos(settings.batching().flushEveryMillis()) - waitedNanos);
+      work.awaitNanos(leftNanos(System.nanoTime()));
     } catch (InterruptedException e) {
       LOG.warn("The storage writer was interrupted, and continues");
     }
@@ -452,12 +459,21 @@ public final class GroupCommit implements AutoCloseable {
 
   private boolean isDue(long nowNanos) {
     if (queue.isEmpty()) return false;
-    long waitedNanos = nowNanos - queue.getFirst().sinceNanos();
     return closing
-        || awaited > 0
         || queue.size() >= settings.batching().flushEveryObjects()
         || isHalfFull()
-        || waitedNanos >= TimeUnit.MILLISECONDS.toNanos(settings.batching().flushEveryMillis());
+        || leftNanos(nowNanos) <= 0;
+  }
+
+  /** The time for which the queue may still wait. A write with {@link Durability#OS} ends it. */
+  private long leftNanos(long nowNanos) {
+    if (awaited > awaitedSyncs) return 0;
+    long firstNanos = queue.getFirst().sinceNanos();
+    long flushNanos = TimeUnit.MILLISECONDS.toNanos(settings.batching().flushEveryMillis());
+    long leftNanos = firstNanos + flushNanos - nowNanos;
+    return awaitedSyncs == 0
+        ? leftNanos
+        : Math.min(leftNanos, gathering.leftNanos(awaitedSyncs, firstSyncNanos, nowNanos));
   }
 
   /**
@@ -477,6 +493,7 @@ public final class GroupCommit implements AutoCloseable {
             || bytes + queue.getFirst().bytes() <= settings.batching().batchBytes())) {
       Write write = queue.removeFirst();
       if (write.durability() != Durability.BUFFERED) awaited--;
+      if (write.durability() == Durability.SYNC) awaitedSyncs--;
       bytes += write.bytes();
       batch.add(write);
     }
@@ -594,11 +611,14 @@ public final class GroupCommit implements AutoCloseable {
       if (failure.isPresent() && includesSync(batch)) syncedThrough = lastNumber;
       unsynced = leavesUnsynced;
       committing = List.of();
+      int synced = 0;
       for (Write write : batch) {
+        if (write.durability() == Durability.SYNC) synced++;
         pending.remove(write.number(), write.changes());
         unflushedObjects--;
         unflushedBytes -= write.bytes();
       }
+      if (synced > 0) gathering = new Gathering(synced + awaitedSyncs, System.nanoTime());
       return wasFailing;
     } finally {
       lock.unlock();
