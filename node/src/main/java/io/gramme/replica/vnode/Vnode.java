@@ -134,8 +134,8 @@ public final class Vnode extends AbstractBehavior<Command> {
         .onMessage(Merge.class, by(records::onMerge))
         .onMessage(PerformPart.class, by(records::onPerformPart))
         .onMessage(VoteCommand.class, this::onVoteCommand)
-        .onMessage(GetRoots.class, replying(reader::roots))
-        .onMessage(GetBranches.class, replying(reader::branches))
+        .onMessage(GetRoots.class, withTrees(reader::roots))
+        .onMessage(GetBranches.class, withTrees(reader::branches))
         .onMessage(GetLeaves.class, replying(reader::leaves))
         .onMessage(SyncMatching.class, by(removals::onSyncMatching))
         .onMessage(ReapTombstones.class, by(removals::onReapTombstones))
@@ -168,6 +168,20 @@ public final class Vnode extends AbstractBehavior<Command> {
       org.apache.pekko.japi.function.Function<C, Behavior<Command>> replying(
           Function<C, Reply> handler) {
     return by(command -> responder.reply(command, () -> handler.apply(command)));
+  }
+
+  /** Until the trees are loaded, a command loads a slice, and then waits behind the others. */
+  private <C extends Command>
+      org.apache.pekko.japi.function.Function<C, Behavior<Command>> withTrees(
+          Function<C, Reply> handler) {
+    return by(
+        command ->
+            responder.ifCurrent(
+                command,
+                () -> {
+                  if (store.loadTrees()) responder.reply(command, () -> handler.apply(command));
+                  else getContext().getSelf().tell(command);
+                }));
   }
 
   private Behavior<Command> onVoteCommand(VoteCommand command) {

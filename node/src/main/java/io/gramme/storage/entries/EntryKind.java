@@ -13,7 +13,7 @@ import io.gramme.storage.records.StoredKey;
  *   counted             partition 'c'                                          start
  *   expiry              partition 'e' millis key                               nothing
  *   index               partition 'i' replicas hash key                        digest
- *   leaf                partition 'l' replicas leaf                            hash
+ *   former leaf         partition 'l' replicas leaf                            hash
  *   record              partition 'r' key                                      record
  *   tombstone           partition 't' millis key                               nothing
  *   voter               partition 'v'                                          ceiling permit
@@ -50,8 +50,8 @@ public enum EntryKind {
   EXPIRY('e'),
   /** An entry for each record: its hash tree, its position in the tree, and its digest. */
   INDEX('i'),
-  /** An entry for each leaf of a hash tree whose hash is not 0. */
-  LEAF('l'),
+  /** A leaf of a hash tree, as version 0.6 stores it. Nothing reads it. */
+  FORMER_LEAF('l'),
   /** The record of a key. */
   RECORD('r'),
   /** An entry for each record that contains only tombstones, by the time of the latest one. */

@@ -79,22 +79,22 @@ record PartitionEntries(int partition, GroupCommit writer) {
     }
   }
 
-  static LeafKey decodedLeafKey(byte[] key) {
-    try {
-      LeafKey leaf = LeafKey.fromBytes(key);
-      if (leaf.leaf() >= 0 && leaf.leaf() < SHAPE.leaves()) return leaf;
-      throw new StoreDamagedException("a leaf " + leaf.leaf());
-    } catch (MalformedBytesException e) {
-      throw new StoreDamagedException(e.getMessage(), e);
-    }
-  }
-
   static TimeIndexKey decodedTimeIndexKey(EntryKind kind, byte[] key) {
     try {
       return TimeIndexKey.fromBytes(kind, key);
     } catch (MalformedBytesException e) {
       throw new StoreDamagedException(e.getMessage(), e);
     }
+  }
+
+  /**
+   * A leaf without a hash. Version 0.6.0 stores the leaves of its trees, and rebuilds them if it
+   * finds this one. It must reach the disk with the first change of the index in each start, or
+   * that version would trust its old leaves after a downgrade.
+   */
+  EntryChange voidLeaves() {
+    return ChecksummedValue.NOTHING.under(
+        EntryKind.FORMER_LEAF.begin(partition).writeByte(1).writeInt(0).toByteArray());
   }
 
   /** The number in an entry, 0 if the entry does not exist. */
@@ -180,7 +180,9 @@ record PartitionEntries(int partition, GroupCommit writer) {
                 reason);
           }
         };
-    if (!writer.submitShrinking(changes, 0, Durability.OS, listener))
+    List<EntryChange> all = new ArrayList<>(changes);
+    all.add(voidLeaves());
+    if (!writer.submitShrinking(all, 0, Durability.OS, listener))
       throw new StorageFailedException(
           "the entries of partition "
               + partition

@@ -2,13 +2,11 @@ package io.gramme.storage.records;
 
 import io.gramme.core.merkle.HashTree;
 import io.gramme.core.merkle.TreeNode;
-import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.entries.ChecksummedValue;
 import io.gramme.storage.entries.EntryKind;
 import io.gramme.storage.files.StorageFailedException;
 import io.gramme.storage.records.RecordUpdate.LeafChange;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -16,20 +14,30 @@ import java.util.TreeMap;
 /**
  * The hash trees of one partition in memory, one per number of replicas in use.
  *
- * <p>The leaves on disk match the records, except after a failed write. Writes that waited behind
- * it, or an engine that restores the failed write later, can cause a difference. The trees are then
- * <i>invalid</i> until they are rebuilt from the records. Meanwhile writes do not change the
- * leaves. Not thread-safe.
+ * <p>A leaf is the XOR of its index entries, so the trees are loaded from the index, in its order
+ * and in slices. A write changes only the leaves that are loaded: the load finds the others in the
+ * index.
+ *
+ * <p>The index matches the records, except after a failed write. Writes that waited behind it, or
+ * an engine that restores the failed write later, can cause a difference. The trees are then
+ * <i>invalid</i> until they are rebuilt from the records. Not thread-safe.
  */
 final class PartitionTrees {
 
   private static final int MAX_RECOUNTS = 3;
 
+  /** The position after all leaves. */
+  private static final long END = Long.MAX_VALUE;
+
   private final PartitionEntries entries;
   private final StartValidity validity;
   private final SortedMap<Integer, HashTree> trees = new TreeMap<>();
-  private boolean loaded;
-  private boolean unreadable;
+
+  /** The position of the first leaf that is not loaded. */
+  private long loadedBelow;
+
+  private boolean isTrusted;
+  private boolean isUnreadable;
   private long failuresSeen;
 
   PartitionTrees(PartitionEntries entries, StartValidity validity) {
@@ -37,32 +45,63 @@ final class PartitionTrees {
     this.validity = validity;
   }
 
-  /**
-   * Whether the trees match the records. The first call loads them; its cost grows with the number
-   * of non-empty leaves.
-   */
+  /** Whether the index matches the records, and so the trees as far as they are loaded. */
   boolean areValid() {
-    if (loaded) return entries.writer().failures() == failuresSeen;
-    if (unreadable || entries.writer().failures() > 0 || !validity.areLeavesValid(entries))
-      return false;
-    try {
-      trees.clear();
-      load();
-    } catch (StoreDamagedException damaged) {
-      unreadable = true;
-    }
-    return loaded;
+    if (isUnreadable || entries.writer().failures() != failuresSeen) return false;
+    isTrusted = isTrusted || validity.isIndexValid(entries);
+    return isTrusted;
   }
 
-  private void load() {
-    entries.forEach(
-        EntryKind.LEAF,
-        (key, value) -> {
-          LeafKey leaf = PartitionEntries.decodedLeafKey(key);
-          of(leaf.replicas()).setLeaf(leaf.leaf(), ChecksummedValue.readLong(key, value));
-          return true;
-        });
-    loaded = true;
+  /**
+   * Loads the next whole leaves. A damaged entry makes the trees invalid.
+   *
+   * @param limit the number of entries after which it begins no further leaf; at least 1
+   * @return whether nothing is left to load, also because the trees need a rebuild
+   */
+  boolean load(int limit) {
+    if (loadedBelow == END || !areValid()) return true;
+    int partition = entries.partition();
+    SortedMap<Long, Long> hashes = new TreeMap<>();
+    long[] end = {END};
+    int[] count = {0};
+    try {
+      entries
+          .writer()
+          .scan(
+              IndexKey.firstOf(
+                  partition, replicasAt(loadedBelow), PartitionEntries.SHAPE, (int) loadedBelow),
+              EntryKind.INDEX.endOf(partition),
+              (key, value) -> {
+                IndexKey at = PartitionEntries.decodedIndexKey(key);
+                long position = positionOf(at);
+                if (count[0]++ >= limit && position != hashes.lastKey()) end[0] = position;
+                else hashes.merge(position, ChecksummedValue.readLong(key, value), (a, b) -> a ^ b);
+                return end[0] == END;
+              });
+    } catch (StoreDamagedException damaged) {
+      isUnreadable = true;
+      return true;
+    }
+    loadedBelow = end[0];
+    hashes.forEach((position, hash) -> setLeaf(replicasAt(position), position.intValue(), hash));
+    return loadedBelow == END;
+  }
+
+  /** A number for the leaf of an entry. These numbers have the order of the index. */
+  static long positionOf(IndexKey at) {
+    return positionOf(at.replicas(), PartitionEntries.SHAPE.leafOf(at.keyHash()));
+  }
+
+  private static long positionOf(int replicas, int leaf) {
+    return (long) replicas << Integer.SIZE | leaf;
+  }
+
+  private static int replicasAt(long position) {
+    return (int) (position >>> Integer.SIZE);
+  }
+
+  boolean isLoaded(int replicas, int leaf) {
+    return positionOf(replicas, leaf) < loadedBelow;
   }
 
   /**
@@ -94,24 +133,15 @@ final class PartitionTrees {
     int repaired = rebuild.run();
     trees.clear();
     trees.putAll(rebuild.trees());
-    loaded = true;
+    loadedBelow = END;
+    isTrusted = true;
+    isUnreadable = false;
     failuresSeen = failures;
     validity.counted(entries);
     return repaired;
   }
 
-  /** The changes on disk for changed leaves. The trees in memory stay the same. */
-  List<EntryChange> changes(List<LeafChange> leafChanges) {
-    List<EntryChange> changes = new ArrayList<>(leafChanges.size());
-    for (LeafChange leafChange : leafChanges) {
-      LeafKey key = new LeafKey(entries.partition(), leafChange.replicas(), leafChange.leaf());
-      changes.add(
-          key.holding(leafHash(leafChange.replicas(), leafChange.leaf()) ^ leafChange.bits()));
-    }
-    return changes;
-  }
-
-  /** Applies changed leaves to the trees in memory. */
+  /** Applies changed leaves to the trees. */
   void flip(List<LeafChange> leafChanges) {
     for (LeafChange leafChange : leafChanges) {
       setLeaf(
@@ -121,12 +151,15 @@ final class PartitionTrees {
     }
   }
 
+  /** Has no effect on a leaf that is not loaded. */
   void setLeaf(int replicas, int leaf, long hash) {
-    of(replicas).setLeaf(leaf, hash);
+    if (isLoaded(replicas, leaf)) of(replicas).setLeaf(leaf, hash);
   }
 
+  /** 0 for a leaf that is not loaded. */
   long leafHash(int replicas, int leaf) {
-    return view(replicas).hash(new TreeNode(PartitionEntries.SHAPE.depth(), leaf));
+    HashTree tree = trees.get(replicas);
+    return tree == null ? 0 : tree.hash(new TreeNode(PartitionEntries.SHAPE.depth(), leaf));
   }
 
   /**
@@ -137,11 +170,6 @@ final class PartitionTrees {
     return trees.containsKey(replicas)
         ? trees.get(replicas)
         : HashTree.empty(PartitionEntries.SHAPE);
-  }
-
-  /** The numbers of replicas that have, or had, a tree. */
-  List<Integer> replicaCounts() {
-    return List.copyOf(trees.keySet());
   }
 
   SortedMap<Integer, Long> roots() {

@@ -1,6 +1,7 @@
 package io.gramme.storage.records;
 
 import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.merkle.EntryDigest;
 import io.gramme.core.model.Blob;
@@ -20,7 +21,7 @@ import java.util.Optional;
  *
  * <p>A record or a voter entry is correct if its checksum matches. Every other entry must match the
  * records. Each record needs its index entry, its entries by time and its terms, and no others may
- * exist. The hash of a leaf must be the XOR of its index entries, on disk and in memory.
+ * exist. The hash of a leaf must be the XOR of its index entries.
  *
  * <p>Incomplete terms are no damage, and are left to their build. A {@link TermPurge} finds the
  * terms without a record. Wrong entries are corrected immediately, an index entry together with its
@@ -108,7 +109,6 @@ final class ScrubPass {
     try {
       if (EntryKind.INDEX.isKindOf(key))
         checkIndex(PartitionEntries.decodedIndexKey(key), key, value);
-      else if (EntryKind.LEAF.isKindOf(key)) checkLeaf(PartitionEntries.decodedLeafKey(key));
       else if (EntryKind.TOMBSTONE.isKindOf(key)) checkTimeIndex(EntryKind.TOMBSTONE, key, value);
       else if (EntryKind.EXPIRY.isKindOf(key)) checkTimeIndex(EntryKind.EXPIRY, key, value);
     } catch (StoreDamagedException damagedKey) {
@@ -129,9 +129,8 @@ final class ScrubPass {
   }
 
   private void checkIndex(IndexKey at, byte[] key, byte[] value) {
-    int leaf = PartitionEntries.SHAPE.leafOf(at.keyHash());
-    long position = (long) at.replicas() << Integer.SIZE | leaf;
-    if (position != lastPosition) checkLeaf(new LeafKey(at.partition(), at.replicas(), leaf));
+    long position = PartitionTrees.positionOf(at);
+    if (position != lastPosition && correctLeaf(at)) repaired++;
     lastPosition = position;
     Optional<LocalRecord> record = readable(at.key());
     if (record.isEmpty()) return;
@@ -140,7 +139,7 @@ final class ScrubPass {
         record.get().policy().replicas() == at.replicas() && digest.keyHash() == at.keyHash();
     long correct = belongs ? digest.digest() : EntryDigest.ABSENT;
     long found = PartitionEntries.digestOrAbsent(key, value);
-    if (correct == EntryDigest.ABSENT || found != correct) repairIndex(at, found, correct);
+    if (correct == EntryDigest.ABSENT || found != correct) repairIndex(at, correct);
   }
 
   private Optional<LocalRecord> readable(Key key) {
@@ -149,17 +148,14 @@ final class ScrubPass {
     return record;
   }
 
-  private void checkLeaf(LeafKey at) {
-    if (!trees.areValid()) return;
-    long correct = entries.leafHash(at.replicas(), at.leaf());
-    byte[] key = at.toBytes();
-    Optional<byte[]> stored = entries.writer().get(key);
-    long found = stored.isPresent() ? PartitionEntries.digestOrAbsent(key, stored.get()) : 0;
-    boolean isRedundant = stored.isPresent() && found == 0;
-    if (found == correct && !isRedundant && trees.leafHash(at.replicas(), at.leaf()) == correct)
-      return;
-    repair(at.holding(correct));
-    trees.setLeaf(at.replicas(), at.leaf(), correct);
+  /** Sets the leaf of an entry to the hash that the index gives. Returns whether it differed. */
+  private boolean correctLeaf(IndexKey at) {
+    int leaf = PartitionEntries.SHAPE.leafOf(at.keyHash());
+    if (!trees.areValid() || !trees.isLoaded(at.replicas(), leaf)) return false;
+    long found = trees.leafHash(at.replicas(), leaf);
+    long correct = entries.leafHash(at.replicas(), leaf);
+    trees.setLeaf(at.replicas(), leaf, correct);
+    return found != correct;
   }
 
   private void checkRecord(byte[] key, byte[] value) {
@@ -179,7 +175,7 @@ final class ScrubPass {
     Optional<byte[]> stored = entries.writer().get(at.toBytes());
     long found =
         stored.isPresent() ? PartitionEntries.digestOrAbsent(at.toBytes(), stored.get()) : 0;
-    if (found != digest.digest()) repairIndex(at, found, digest.digest());
+    if (found != digest.digest()) repairIndex(at, digest.digest());
     repairMissing(TimeIndexKey.ofTombstone(entries.partition(), name, record));
     repairMissing(TimeIndexKey.ofExpiry(entries.partition(), name, record));
     if (indexes.areComplete(name.bucket())) terms.checkRecord(name, record);
@@ -214,12 +210,9 @@ final class ScrubPass {
 
   private void removeFromIndex(Key name) {
     long keyHash = EntryDigest.of(name, LocalRecord.NONE.siblings()).keyHash();
-    for (int replicas : trees.replicaCounts()) {
+    for (int replicas = 1; replicas <= ReplicationPolicy.MAX_REPLICAS; replicas++) {
       IndexKey at = new IndexKey(entries.partition(), replicas, keyHash, name);
-      Optional<byte[]> stored = entries.writer().get(at.toBytes());
-      if (stored.isEmpty()) continue;
-      repairIndex(
-          at, PartitionEntries.digestOrAbsent(at.toBytes(), stored.get()), EntryDigest.ABSENT);
+      if (entries.writer().get(at.toBytes()).isPresent()) repairIndex(at, EntryDigest.ABSENT);
     }
   }
 
@@ -233,20 +226,13 @@ final class ScrubPass {
       repair(ChecksummedValue.NOTHING.under(key));
   }
 
-  private void repairIndex(IndexKey at, long found, long correct) {
+  private void repairIndex(IndexKey at, long correct) {
     byte[] key = at.toBytes();
-    List<EntryChange> changes = new ArrayList<>();
-    changes.add(
+    repair(
         correct == EntryDigest.ABSENT
             ? new EntryChange.Delete(key)
             : ChecksummedValue.ofLong(correct).under(key));
-    int leaf = PartitionEntries.SHAPE.leafOf(at.keyHash());
-    boolean areTreesValid = trees.areValid();
-    long hash = entries.leafHash(at.replicas(), leaf) ^ found ^ correct;
-    if (areTreesValid) changes.add(new LeafKey(at.partition(), at.replicas(), leaf).holding(hash));
-    entries.repair(changes);
-    if (areTreesValid) trees.setLeaf(at.replicas(), leaf, hash);
-    repaired++;
+    correctLeaf(at);
   }
 
   private void repair(EntryChange change) {

@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
  * that made them. They are invalid unless that start is a later one.
  *
  * <p>An engine can restore a failed batch from its log at the next start, although later writes
- * changed the leaves without it. The engine therefore accepts no write after a failed one until
- * this file records the failure: see {@link FailureMarkingEngine}.
+ * changed the index without it. The engine therefore accepts no write after a failed one until this
+ * file records the failure: see {@link FailureMarkingEngine}.
  */
 public final class StartValidity {
 
@@ -85,11 +85,8 @@ public final class StartValidity {
     return failedBefore == NEVER ? 0 : failedBefore + 1;
   }
 
-  /**
-   * Whether the stored leaves of a partition match its records, if this process has not changed
-   * them.
-   */
-  boolean areLeavesValid(PartitionEntries entries) {
+  /** Whether the index of a partition matches its records, if this process has not changed it. */
+  boolean isIndexValid(PartitionEntries entries) {
     if (failedBefore == NEVER) return true;
     try {
       return entries.longAt(key(entries)) > failedBefore;
@@ -103,7 +100,7 @@ public final class StartValidity {
    * corrections.
    */
   void counted(PartitionEntries entries) {
-    if (failedBefore == NEVER || areLeavesValid(entries)) return;
+    if (failedBefore == NEVER || isIndexValid(entries)) return;
     WriteListener listener =
         new WriteListener() {
           @Override
@@ -124,7 +121,10 @@ public final class StartValidity {
     entries
         .writer()
         .submitShrinking(
-            List.of(ChecksummedValue.ofLong(startCount).under(key)), 0, Durability.OS, listener);
+            List.of(ChecksummedValue.ofLong(startCount).under(key), entries.voidLeaves()),
+            0,
+            Durability.OS,
+            listener);
   }
 
   private static byte[] key(PartitionEntries entries) {

@@ -41,11 +41,11 @@ import java.util.function.Supplier;
  * write fails, reads return the previous record, and the incarnation of the {@link DataDirectory}
  * has changed by then.
  *
- * <p>A record, its index entry, the hash of its leaf, its entries by time, its terms and its entry
- * in the {@link ChangeLogs} change in one batch. There is one hash tree of {@link
- * TreeShape#DEFAULT} per number of replicas in use. The first use loads the trees from their stored
- * leaves. After a failed write they may differ from the records. The store then rebuilds them
- * before it returns any hash, also after a restart.
+ * <p>A record, its index entry, its entries by time, its terms and its entry in the {@link
+ * ChangeLogs} change in one batch. There is one hash tree of {@link TreeShape#DEFAULT} per number
+ * of replicas in use. The first use loads the trees from the index. After a failed write they may
+ * differ from the records. The store then rebuilds them before it returns any hash, also after a
+ * restart.
  *
  * <p>Each entry has a checksum of its key and value, so damage causes an exception and never
  * another record.
@@ -72,6 +72,9 @@ public final class Store {
    */
   public static final long MAX_TOTAL_BYTES = 4 << 20;
 
+  /** The index entries that the trees load at a time. Requests of the partition wait for them. */
+  static final int TREE_SLICE_ENTRIES = 4_096;
+
   /** The position of a scrub that has passed its partition, and checks the terms of the node. */
   private static final Optional<Blob> AT_TERMS =
       Optional.of(Blob.wrap(EntryKind.TERM.firstOf(EntryKind.NODE)));
@@ -85,6 +88,7 @@ public final class Store {
   private final PartitionIndexes indexes;
   private final NodeTerms terms;
   private final ChangeLogs logs;
+  private boolean hasVoidedLeaves;
   private boolean tombstonesCounted;
   private long tombstones;
 
@@ -135,10 +139,8 @@ public final class Store {
       LocalRecord after,
       Durability durability,
       WriteListener listener) {
-    boolean areTreesValid;
     boolean isUndone;
     try {
-      areTreesValid = trees.areValid();
       isUndone = indexes.isUndone(key, before);
     } catch (StorageClosedException e) {
       listener.failed(WriteFailure.CLOSED);
@@ -152,7 +154,7 @@ public final class Store {
     TermUpdate ofTerms =
         TermUpdate.of(partition, key, before.siblings(), after.siblings(), terms.declared());
     changes.addAll(ofTerms.changes());
-    if (areTreesValid) changes.addAll(trees.changes(update.leafChanges()));
+    if (!hasVoidedLeaves) changes.add(entries.voidLeaves());
     if (ofTerms.isTooLarge() || isUndone) changes.add(indexes.revoke());
     BooleanSupplier submit =
         () ->
@@ -165,7 +167,8 @@ public final class Store {
             ? logs.submit(key, changes, submit, listener)
             : submit.getAsBoolean();
     if (!isAccepted) return false;
-    if (areTreesValid) trees.flip(update.leafChanges());
+    hasVoidedLeaves = true;
+    trees.flip(update.leafChanges());
     tombstones += update.tombstones();
     update.timeEntries().forEach(times::added);
     return true;
@@ -221,6 +224,16 @@ public final class Store {
   }
 
   /**
+   * Loads the next slice of the trees. A caller that must not wait for the whole index repeats this
+   * before {@link #roots} or {@link #branch}. Throws like {@link #get}.
+   *
+   * @return whether nothing is left to load
+   */
+  public synchronized boolean loadTrees() {
+    return reading(() -> trees.load(TREE_SLICE_ENTRIES));
+  }
+
+  /**
    * The root hashes of the non-empty trees, by number of replicas.
    *
    * @throws StoreDamagedException if a rebuild finds a damaged record
@@ -229,7 +242,7 @@ public final class Store {
    * @throws StorageClosedException if the directory is closed
    */
   public synchronized SortedMap<Integer, Long> roots() {
-    ensureValid();
+    ensureLoaded();
     return trees.roots();
   }
 
@@ -240,7 +253,7 @@ public final class Store {
    * @throws IndexOutOfBoundsException if the shape has no such inner node
    */
   public synchronized Branch branch(int replicas, TreeNode node) {
-    ensureValid();
+    ensureLoaded();
     return trees.view(replicas).branch(node);
   }
 
@@ -257,6 +270,7 @@ public final class Store {
 
   /** See {@link PlaceOrder}. Writes continue meanwhile. Throws like {@link #roots}. */
   public PlaceOrder.Found keysFrom(long place, Bucket bucket, Blob prefix, int wanted) {
+    while (!loadTrees()) Thread.yield();
     List<Integer> counts = List.copyOf(roots().keySet());
     return reading(() -> new PlaceOrder(entries, bucket, prefix, place).find(counts, wanted));
   }
@@ -320,8 +334,8 @@ public final class Store {
   }
 
   /**
-   * Rebuilds the trees from the records, and corrects the index, the leaves and the entries by time
-   * that differ. It reads the whole partition. Throws like {@link #roots}.
+   * Rebuilds the trees from the records, and corrects the index and the entries by time that
+   * differ. It reads the whole partition. Throws like {@link #roots}.
    *
    * @return the number of corrected entries
    */
@@ -424,6 +438,11 @@ public final class Store {
   private void clearSummaries() {
     tombstonesCounted = false;
     times.clear();
+  }
+
+  private void ensureLoaded() {
+    reading(() -> trees.load(Integer.MAX_VALUE));
+    ensureValid();
   }
 
   private void ensureValid() {

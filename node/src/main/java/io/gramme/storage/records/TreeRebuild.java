@@ -17,8 +17,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Computes the hash trees of a partition from its records, and corrects the index, the leaves and
- * the entries by time that differ. An instance runs once.
+ * Computes the hash trees of a partition from its records, and corrects the index and the entries
+ * by time that differ. An instance runs once.
  *
  * <p>One pass over the records and one over the index produce two sets of trees. Only the leaves
  * that differ are compared entry by entry. The rebuild therefore reads in order and writes only
@@ -54,7 +54,6 @@ final class TreeRebuild {
     if (!differingLeaves().isEmpty()) repairIndex();
     countTimeIndex();
     if (timeIndexSum != 0) repairTimeIndex();
-    repairLeaves();
     flush();
     return repaired;
   }
@@ -182,27 +181,6 @@ final class TreeRebuild {
         .map(TimeIndexKey::toBytes)
         .filter(at -> entries.writer().get(at).isEmpty())
         .ifPresent(at -> change(ChecksummedValue.NOTHING.under(at)));
-  }
-
-  private void repairLeaves() {
-    SortedMap<Integer, HashTree> stored = new TreeMap<>();
-    entries.forEach(
-        EntryKind.LEAF,
-        (key, value) -> {
-          LeafKey at = PartitionEntries.decodedLeafKey(key);
-          long hash = PartitionEntries.digestOrAbsent(key, value);
-          of(stored, at.replicas()).setLeaf(at.leaf(), hash);
-          of(trees, at.replicas());
-          if (hash == 0) change(new EntryChange.Delete(key));
-          return true;
-        });
-    trees.forEach(
-        (replicas, tree) -> {
-          for (TreeNode leaf : tree.differences(of(stored, replicas))) {
-            LeafKey at = new LeafKey(entries.partition(), replicas, leaf.index());
-            change(at.holding(tree.hash(leaf)));
-          }
-        });
   }
 
   @FunctionalInterface

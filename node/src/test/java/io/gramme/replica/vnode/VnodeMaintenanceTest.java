@@ -101,6 +101,16 @@ class VnodeMaintenanceTest extends VnodeFixture {
   }
 
   @Test
+  void servesReadsWhileItLoadsLargeTrees() {
+    for (int i = 0; i < 5_000; i++) vnode.run(mergeOf(Key.of("carts", "k" + i), sibling(1, "tea")));
+    assertThat(replies.getAllReceived()).hasSize(5_000);
+    vnode.run(roots());
+    assertThat(answerTo(get(NOW))).isInstanceOf(KeyRead.class);
+    vnode.runOne();
+    assertThat(replies.receiveMessage()).isEqualTo(new Roots(1, ANN, directory.store(7).roots()));
+  }
+
+  @Test
   void rejectsLeavesLargerThanOneResponse() {
     byte[] name = new byte[Key.MAX_NAME_BYTES];
     List<Integer> all = IntStream.range(0, TreeShape.DEFAULT.leaves()).boxed().toList();

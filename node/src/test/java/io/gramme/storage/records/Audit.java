@@ -28,6 +28,9 @@ import java.util.TreeMap;
  */
 public final class Audit {
 
+  private static final List<EntryKind> NOT_DERIVED =
+      List.of(EntryKind.RECORD, EntryKind.COUNTED, EntryKind.FORMER_LEAF);
+
   private final int partition;
   private final SortedMap<Blob, Blob> entries = new TreeMap<>();
   private final SortedMap<Integer, HashTree> trees = new TreeMap<>();
@@ -60,7 +63,6 @@ public final class Audit {
               audit.add(key, record, directory.declaredIndexes().of(key.bucket()));
               return true;
             });
-    audit.trees.forEach(audit::addLeaves);
     return audit;
   }
 
@@ -101,13 +103,6 @@ public final class Audit {
     TimeIndexKey indexKey = new TimeIndexKey(kind, partition, millis, key);
     put(indexKey.toBytes(), new byte[0]);
     return indexKey;
-  }
-
-  private void addLeaves(int replicas, HashTree tree) {
-    for (int leaf = 0; leaf < TreeShape.DEFAULT.leaves(); leaf++) {
-      long hash = tree.hash(new TreeNode(TreeShape.DEFAULT.depth(), leaf));
-      if (hash != 0) put(new LeafKey(partition, replicas, leaf).toBytes(), longOf(hash));
-    }
   }
 
   private void put(byte[] key, byte[] value) {
@@ -172,7 +167,7 @@ public final class Audit {
             ByteBuffer.allocate(4).putInt(partition + 1).array(),
             (key, value) -> {
               boolean isStop = key.length <= DeadRange.SECTION_BYTES + 1;
-              if (!EntryKind.RECORD.isKindOf(key) && !EntryKind.COUNTED.isKindOf(key) && !isStop)
+              if (!isStop && NOT_DERIVED.stream().noneMatch(it -> it.isKindOf(key)))
                 found.put(Blob.wrap(key), Blob.wrap(value));
               return true;
             });

@@ -218,7 +218,7 @@ class CompactionsTest {
       directory
           .writer()
           .scan(StoredKey.endOf(1), StoredKey.firstOf(2), (key, value) -> between.add(key));
-      assertThat(between).hasSize(2);
+      assertThat(between).filteredOn(key -> !EntryKind.FORMER_LEAF.isKindOf(key)).hasSize(2);
     }
   }
 

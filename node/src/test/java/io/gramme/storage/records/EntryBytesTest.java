@@ -44,14 +44,13 @@ class EntryBytesTest {
   private static final String INDEX =
       "00000003690302bfc827935419e264656661756c740073686f70000163617274"
           + " 14261ea27d01895a756f760b";
-  private static final String LEAF = "000000036c030000000a 2b57aa9c7d01895a756f760b";
+  private static final String VOID_LEAVES = "000000036c0100000000 3aca8891";
   private static final String RECORD =
       "000000037264656661756c740073686f70000163617274"
           + " 96eee86b02000000000000000700000000000000010203000100000000000000010200000000000100"
           + "0000000a746578742f706c61696e00046d696c6b";
   private static final String INDEX_OF_TOMBSTONE =
       "0000000369025887a18f08a538cd7369626c696e67730000ff01000100ff" + " 2f7652d136ffa130f5295c76";
-  private static final String LEAF_OF_TOMBSTONE = "000000036c0200000162 f648ee2736ffa130f5295c76";
   private static final String RECORD_OF_TOMBSTONE =
       "00000003727369626c696e67730000ff01000100ff"
           + " 5087bd490200000000000000070000000000000001d3090200010000000000000001d3090000000004"
@@ -85,16 +84,16 @@ class EntryBytesTest {
   }
 
   @Test
-  void writesRecordWithIndexEntryAndLeaf() {
+  void writesRecordWithIndexEntry() {
     put(Cart.CART, holding(1, "milk"));
-    assertThat(entries()).containsExactly(INDEX, LEAF, RECORD);
+    assertThat(entries()).containsExactly(INDEX, VOID_LEAVES, RECORD);
   }
 
   @Test
   void writesTombstoneWithTimeEntry() {
     put(ODD_KEY, deleted(1_234, 2));
     assertThat(entries())
-        .containsExactly(INDEX_OF_TOMBSTONE, LEAF_OF_TOMBSTONE, RECORD_OF_TOMBSTONE, TOMBSTONE);
+        .containsExactly(INDEX_OF_TOMBSTONE, VOID_LEAVES, RECORD_OF_TOMBSTONE, TOMBSTONE);
   }
 
   @Test

@@ -158,25 +158,21 @@ class FailedWriteTest {
     assertThat(broken.scans()).noneMatch(EntryKind.RECORD::isKindOf);
   }
 
-  /**
-   * A change of the replication policy writes the most entries: four. Other writes add at most
-   * three.
-   */
   @Test
-  void writesAtMostFourEntriesPerRecord() {
+  void writesAtMostThreeEntriesPerRecord() {
     LocalRecord value = holding(1);
-    assertThat(changes(LocalRecord.NONE, value)).isEqualTo(1 + 2);
-    assertThat(changes(value, holding(2))).isEqualTo(1 + 2);
+    assertThat(changes(LocalRecord.NONE, value)).isEqualTo(2);
+    assertThat(changes(value, holding(2))).isEqualTo(2);
     assertThat(changes(value, value)).isEqualTo(1);
-    assertThat(changes(value, deleted(2, 3))).isEqualTo(1 + 3);
-    assertThat(changes(deleted(2, 3), holding(3))).isEqualTo(1 + 3);
-    assertThat(changes(deleted(2, 3), LocalRecord.NONE)).isEqualTo(1 + 3);
-    assertThat(changes(value, holding(2, 5))).isEqualTo(1 + 4);
+    assertThat(changes(value, deleted(2, 3))).isEqualTo(3);
+    assertThat(changes(deleted(2, 3), holding(3))).isEqualTo(3);
+    assertThat(changes(deleted(2, 3), LocalRecord.NONE)).isEqualTo(3);
+    assertThat(changes(value, holding(2, 5))).isEqualTo(3);
   }
 
   private static int changes(LocalRecord before, LocalRecord after) {
     RecordUpdate update = RecordUpdate.of(PARTITION, key(1), before, after);
-    return update.changes().size() + update.leafChanges().size();
+    return update.changes().size();
   }
 
   /** Writes three keys of one leaf. The first write fails while the others wait behind it. */

@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.merkle.EntryDigest;
-import io.gramme.core.merkle.TreeShape;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Durability;
 import io.gramme.core.model.Key;
@@ -63,16 +62,11 @@ class ScrubPassTest {
 
   static Stream<Fault> faults() {
     IndexKey index = indexOf(VALUE, 3);
-    int leaf = TreeShape.DEFAULT.leafOf(index.keyHash());
-    LeafKey leafKey = new LeafKey(PARTITION, 3, leaf);
-    byte[] unused = new LeafKey(PARTITION, 3, 1).toBytes();
     TimeIndexKey tombstone = new TimeIndexKey(EntryKind.TOMBSTONE, PARTITION, 15, DELETED);
     TimeIndexKey expiry = new TimeIndexKey(EntryKind.EXPIRY, PARTITION, 1_019, EXPIRING);
     EntryChange.Put noDigest = ChecksummedValue.ofLong(5).under(index.toBytes());
     return Stream.of(
         new Fault("a wrong digest", 1, List.of(noDigest)),
-        new Fault(
-            "a wrong digest that the leaf agrees with", 1, List.of(noDigest, leafKey.holding(5))),
         new Fault("a missing index entry", 1, List.of(delete(index.toBytes()))),
         new Fault("a damaged index entry", 1, List.of(garbage(index.toBytes()))),
         new Fault(
@@ -83,10 +77,6 @@ class ScrubPassTest {
             "an index entry for another number of replicas",
             1,
             List.of(ChecksummedValue.ofLong(9).under(indexOf(VALUE, 2).toBytes()))),
-        new Fault("a wrong leaf", 1, List.of(leafKey.holding(6))),
-        new Fault("a missing leaf", 1, List.of(delete(leafKey.toBytes()))),
-        new Fault("a leaf of nothing", 1, List.of(ChecksummedValue.ofLong(7).under(unused))),
-        new Fault("a leaf that is damaged", 1, List.of(garbage(leafKey.toBytes()))),
         new Fault("a missing tombstone", 1, List.of(delete(tombstone.toBytes()))),
         new Fault("a damaged tombstone", 1, List.of(garbage(tombstone.toBytes()))),
         new Fault(
