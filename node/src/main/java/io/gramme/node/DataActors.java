@@ -65,6 +65,7 @@ final class DataActors {
   private void onRecordChanged(int partition, Key key, int replicas) {
     shared.lateRecords().changed(partition, key, replicas);
     dependencies.view().watchedKeys().stored(key);
+    dependencies.view().watchedFeeds().stored(key.bucket());
   }
 
   Behavior<QueryCoordinator.Command> queries(

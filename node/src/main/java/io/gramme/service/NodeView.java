@@ -15,7 +15,9 @@ import io.gramme.cluster.tls.NodeTls;
 import io.gramme.config.Exposure;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.SteadyClock;
+import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Feature;
+import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.documents.RestoreMark;
@@ -40,7 +42,8 @@ public final class NodeView {
   private final HybridClock clock;
   private final Optional<NodeTls> tls;
   private final NodeReports reports = new NodeReports();
-  private final WatchedKeys watchedKeys = new WatchedKeys();
+  private final Watched<Key> watchedKeys = new Watched<>();
+  private final Watched<Bucket> watchedFeeds = new Watched<>();
   private final Lateness lateness =
       new Lateness(System::nanoTime, RunningClock.OF_PROCESS::stalledNanos);
   private volatile Ring ring;
@@ -288,8 +291,13 @@ public final class NodeView {
   }
 
   /** The keys that clients of this node watch. */
-  public WatchedKeys watchedKeys() {
+  public Watched<Key> watchedKeys() {
     return watchedKeys;
+  }
+
+  /** The buckets at whose feeds clients of this node wait. */
+  public Watched<Bucket> watchedFeeds() {
+    return watchedFeeds;
   }
 
   /** The clock of this node. */

@@ -195,6 +195,18 @@ class WatchAndFeedTest {
   }
 
   @Test
+  void replicaReportsWritesToFeedOfTheirBucket() throws Exception {
+    AtomicInteger signs = new AtomicInteger();
+    Runnable remove =
+        node.feeds().whenChanged(Key.of("signs", "k").bucket(), signs::incrementAndGet);
+    node.put("/buckets/no-signs/keys/k", "milk");
+    assertThat(signs).hasValue(0);
+    node.put("/buckets/signs/keys/k", "milk");
+    remove.run();
+    assertThat(signs).hasPositiveValue();
+  }
+
+  @Test
   void waitingPageHasSiblingsAsReadShowsThemAndThenDelete() throws Exception {
     String bucket = bucketWithFeed("carts", "\"allow_mult\":true");
     String key = bucket + "/keys/k";

@@ -23,6 +23,7 @@ import io.gramme.pb.PbPort;
 import io.gramme.redis.RedisConnection;
 import io.gramme.redis.RedisPort;
 import io.gramme.service.data.KeyValue;
+import io.gramme.service.feed.Feeds;
 import io.gramme.service.query.Queries;
 import io.gramme.service.ring.RingAdmin;
 import java.io.IOException;
@@ -147,6 +148,10 @@ public final class WholeNode {
   /** The store that the ports use. */
   public KeyValue keyValue() {
     return node.services().keyValue();
+  }
+
+  public Feeds feeds() {
+    return node.services().feeds();
   }
 
   public Queries queries() {

@@ -7,6 +7,7 @@ import io.gramme.service.feed.Feeds;
 import io.gramme.service.feed.Feeds.Page;
 import io.gramme.service.feed.Feeds.PageRequest;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /** Requests pages until one has changes. Each continues from the cursor of the empty one. */
@@ -15,6 +16,7 @@ final class PageAttempts implements Attempts<Supplier<Response>> {
   private final Feeds feeds;
   private final FeedResponse responses;
   private final Supplier<MeasuredRequest> measurements;
+  private final AtomicInteger attempts = new AtomicInteger();
   private volatile PageRequest next;
 
   PageAttempts(
@@ -28,8 +30,19 @@ final class PageAttempts implements Attempts<Supplier<Response>> {
     this.measurements = measurements;
   }
 
+  /** No sign ends the first pause, or a busy feed would cost a page for each change. */
+  @Override
+  public Runnable listen(Runnable listener) {
+    return feeds.whenChanged(
+        next.bucket(),
+        () -> {
+          if (attempts.get() > 1) listener.run();
+        });
+  }
+
   @Override
   public CompletionStage<Result<Supplier<Response>>> attempt() {
+    attempts.incrementAndGet();
     MeasuredRequest measured = measurements.get();
     return feeds
         .page(next)

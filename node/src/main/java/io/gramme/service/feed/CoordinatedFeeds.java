@@ -2,6 +2,7 @@ package io.gramme.service.feed;
 
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.ringstate.RingState;
+import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.platform.stats.Metric;
@@ -66,6 +67,11 @@ public final class CoordinatedFeeds implements Feeds {
   @Override
   public CompletionStage<Outcome> page(PageRequest request) {
     return start(request).thenApply(this::counted);
+  }
+
+  @Override
+  public Runnable whenChanged(Bucket bucket, Runnable listener) {
+    return view.watchedFeeds().add(bucket, listener);
   }
 
   private CompletionStage<Outcome> start(PageRequest request) {

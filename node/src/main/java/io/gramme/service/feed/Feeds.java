@@ -28,6 +28,15 @@ public interface Feeds {
   CompletionStage<Outcome> page(PageRequest request);
 
   /**
+   * Adds a listener for signs that a feed has a change. Not each change has a sign.
+   *
+   * @return removes the listener
+   */
+  default Runnable whenChanged(Bucket bucket, Runnable listener) {
+    return () -> {};
+  }
+
+  /**
    * The request for a page.
    *
    * @param cursor the text that a client has sent, unchecked; empty for a cursor for "now"
