@@ -3,6 +3,8 @@
 
 CASSANDRA_VERSION=5.0.9
 CASSANDRA_HEAP=${GRAMME_COMPARE_CASSANDRA_HEAP:-1g}
+# The defaults of the file that Cassandra ships. A comparison can replace them.
+CASSANDRA_SETTINGS=$'commitlog_sync: periodic\ncommitlog_sync_period: 10s'
 
 # Installs Cassandra in a directory, by Maven: install_cassandra DIR
 install_cassandra() {
@@ -45,8 +47,7 @@ seed_provider:
       - seeds: "127.0.0.1"
 listen_address: $2
 rpc_address: $2
-commitlog_sync: periodic
-commitlog_sync_period: 10s
+$CASSANDRA_SETTINGS
 data_file_directories: ["$1/data"]
 commitlog_directory: $1/commitlog
 hints_directory: $1/hints

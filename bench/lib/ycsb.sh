@@ -68,3 +68,6 @@ ycsb_rate() {
     }
     END { if (end <= begin || all == before) exit 1; printf "%.0f\n", (all - before) / (end - begin) }'
 }
+
+# Prints the number of all operations of a run: ycsb_operations <LOG
+ycsb_operations() { sed -n 's/.* sec: \([0-9]*\) operations.*/\1/p' | tail -n 1; }

@@ -36,7 +36,8 @@ public record FuzzRun(
     nodes = List.copyOf(nodes);
     if (nodes.isEmpty() || requests < 1 || threads < 1)
       throw new IllegalArgumentException("at least one node, request and thread");
-    if (protocol.isRedis()) throw new IllegalArgumentException("the protocol must be http or pb");
+    if (protocol != Protocol.HTTP && protocol != Protocol.PB)
+      throw new IllegalArgumentException("the protocol must be http or pb");
     if (protocol == Protocol.PB && !path.isEmpty())
       throw new IllegalArgumentException("frames have no path");
     if (RequestCorpus.requestsTo(path).isEmpty())
@@ -105,7 +106,8 @@ public record FuzzRun(
     return switch (protocol) {
       case HTTP -> new HttpSender(random, path, counts);
       case PB -> new FrameSender(random, counts);
-      case REDIS, REDIS_SERVER -> throw new IllegalStateException("no sender for " + protocol);
+      case REDIS, REDIS_SERVER, CASSANDRA ->
+          throw new IllegalStateException("no sender for " + protocol);
     };
   }
 

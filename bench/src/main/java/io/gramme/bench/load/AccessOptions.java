@@ -25,6 +25,11 @@ final class AccessOptions {
 
   /** The nodes with this access. */
   List<LoadedNode> grantedTo(List<LoadedNode> plain) throws IOException {
+    return grantedTo(plain, ca);
+  }
+
+  /** The same with the CA of other nodes, if they have one. */
+  List<LoadedNode> grantedTo(List<LoadedNode> plain, List<Path> ca) throws IOException {
     if (ca.isEmpty()) return plain;
     SecureAccess access = SecureAccess.read(ca.get(0), user, secret);
     return plain.stream().map(node -> node.with(access)).toList();

@@ -3,6 +3,7 @@ package io.gramme.bench.load;
 import io.gramme.bench.process.ProcessFigures;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +31,9 @@ public final class Beside extends ScenarioCommand {
   /** The access to the nodes of this tree. */
   @Mixin private AccessOptions access;
 
+  @Option(names = "--other-ca", description = "the CA of the other nodes, which then receive TLS")
+  private List<Path> otherCa = List.of();
+
   @Option(names = "--set-this", description = "FIELD=VALUE in the scenarios of this tree only")
   private Map<String, String> ownFields = new LinkedHashMap<>();
 
@@ -40,9 +44,10 @@ public final class Beside extends ScenarioCommand {
 
   @Override
   int run(Scenarios scenarios) throws IOException, InterruptedException {
+    List<LoadedNode> plain = others.stream().map(LoadedNode::parse).toList();
     return new Run(
             side(access.grantedTo(nodes()), scenarios.with(ownFields)),
-            side(others.stream().map(LoadedNode::parse).toList(), scenarios))
+            side(access.grantedTo(plain, otherCa), scenarios))
         .run(scenarios);
   }
 
@@ -89,9 +94,9 @@ public final class Beside extends ScenarioCommand {
       warmUp(scenarios, this::runOnBoth);
       out.println(
           "| scenario | turns | server µs/op, ratio (95 %) | ops/s, ratio (95 %) "
-              + "| anonymous memory, ratio (95 %) | this µs/op | other µs/op | this p99 ms "
+              + "| anonymous memory, ratio (95 %) | this µs/op | other µs/op | this ops/s | other ops/s | this p99 ms "
               + "| other p99 ms | failed requests | |");
-      out.println("|---".repeat(11) + "|");
+      out.println("|---".repeat(13) + "|");
       boolean isAbove = false;
       for (Scenario scenario : measured) isAbove |= compare(scenario);
       return isAbove ? 1 : 0;
@@ -109,19 +114,22 @@ public final class Beside extends ScenarioCommand {
       Turns<Turn> turns =
           Turns.take(count, () -> thisTree.measure(scenario), () -> other.measure(scenario));
       ToDoubleFunction<Turn> cpu = turn -> turn.load().serverMicrosPerOperation();
+      ToDoubleFunction<Turn> rate = turn -> turn.load().operationsPerSecond();
       ToDoubleFunction<Turn> p99 = turn -> turn.load().all().p99();
       Ratio cost = turns.ratio(cpu);
       boolean isAbove = cost.isAbove(within / 100);
       out.printf(
           Locale.ROOT,
-          "| %s | %d | %s | %s | %s | %.0f | %.0f | %.1f | %.1f | %d and %d | %s |%n",
+          "| %s | %d | %s | %s | %s | %.0f | %.0f | %.0f | %.0f | %.1f | %.1f | %d and %d | %s |%n",
           scenario.name(),
           count.value(),
           cost,
-          turns.ratio(turn -> turn.load().operationsPerSecond()),
+          turns.ratio(rate),
           turns.ratio(Turn::anonymousBytes),
           turns.ownMean(cpu),
           turns.otherMean(cpu),
+          turns.ownMean(rate),
+          turns.otherMean(rate),
           turns.ownMean(p99),
           turns.otherMean(p99),
           failed(turns.own()),

@@ -49,6 +49,7 @@ final class Connection {
    */
   boolean open() throws IOException {
     close();
+    conversation.onOpened();
     channel = SocketChannel.open();
     channel.configureBlocking(false);
     channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
@@ -126,6 +127,7 @@ final class Connection {
     if (!busy) return piece.hasRemaining() ? Progress.MALFORMED : Progress.MORE;
     Progress progress = conversation.read(piece);
     if (piece.hasRemaining()) return Progress.MALFORMED;
+    if (progress == Progress.AGAIN) send(request, intended, sent);
     if (progress == Progress.WHOLE) busy = false;
     return progress;
   }

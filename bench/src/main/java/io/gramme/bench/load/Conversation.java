@@ -5,7 +5,11 @@ import java.util.Optional;
 
 /** The requests and responses of one {@link Connection}, in one protocol. Not thread-safe. */
 sealed interface Conversation
-    permits HttpConversation, RecordConversation, FrameConversation, RedisConversation {
+    permits HttpConversation,
+        RecordConversation,
+        FrameConversation,
+        RedisConversation,
+        CqlConversation {
 
   /** The state of a response after a piece. */
   enum Progress {
@@ -13,9 +17,14 @@ sealed interface Conversation
     MORE,
     /** The response is complete. */
     WHOLE,
+    /** The response to a preliminary step is complete, and the same request begins again. */
+    AGAIN,
     /** The response is invalid, and the connection cannot be reused. */
     MALFORMED
   }
+
+  /** The next request is the first of a connection. */
+  default void onOpened() {}
 
   /** Returns the bytes of the next request, and discards the rest of an earlier response. */
   ByteBuffer[] begin(Request request);

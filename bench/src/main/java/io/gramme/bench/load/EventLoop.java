@@ -76,6 +76,7 @@ final class EventLoop implements AutoCloseable {
                     : new HttpConversation(scenario, bodies, node.access());
             case PB -> new FrameConversation(scenario, bodies);
             case REDIS, REDIS_SERVER -> new RedisConversation(scenario, bodies);
+            case CASSANDRA -> new CqlConversation(scenario, bodies, node.access().isPresent());
           };
       var connection =
           new Connection(node, addresses.get(i % nodes.size()), selector, conversation);
@@ -176,7 +177,7 @@ final class EventLoop implements AutoCloseable {
 
   private void read(Connection connection) throws IOException {
     switch (connection.read(piece)) {
-      case MORE -> {}
+      case MORE, AGAIN -> {}
       case MALFORMED -> lose(connection, Failure.MALFORMED_ANSWER);
       case WHOLE -> {
         inFlight--;

@@ -94,7 +94,7 @@ record LoadedNode(Node node, long pid, Optional<SecureAccess> access) {
    * @throws IOException if the node has no such port
    */
   InetSocketAddress address(Protocol protocol) throws IOException {
-    if (protocol == Protocol.HTTP || protocol == Protocol.REDIS_SERVER) return node.address();
+    if (protocol == Protocol.HTTP || protocol.isOfOtherStore()) return node.address();
     if (access.isPresent())
       throw new IllegalArgumentException(
           "the protocol "

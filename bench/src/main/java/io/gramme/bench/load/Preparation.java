@@ -53,6 +53,7 @@ final class Preparation {
   void prepare(Scenario scenario) throws IOException {
     if (missing(scenario) == 0) return;
     int from = scenario.keys() - missing(scenario);
+    if (scenario.protocol() == Protocol.CASSANDRA) Cql.createTable(targets.get(0), scenario);
     if (scenario.type().isPresent() && scenario.protocol() != Protocol.REDIS_SERVER)
       createType(scenario);
     if (from == 0 && (!scenario.properties().isEmpty() || scenario.records().isDeclared()))

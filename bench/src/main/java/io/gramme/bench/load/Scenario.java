@@ -94,6 +94,12 @@ record Scenario(
     if (protocol.isRedis() && (!isConsistent || !properties.isEmpty()))
       throw new IllegalArgumentException(
           "the protocols of Redis need consistent, and no properties");
+    if (protocol == Protocol.CASSANDRA
+        && (isConsistent
+            || elements > 0
+            || !properties.isEmpty()
+            || !(readQuery + writeQuery).isEmpty()))
+      throw new IllegalArgumentException("the protocol cassandra needs plain values and requests");
     boolean hasWrite =
         protocol == Protocol.HTTP || protocol.isRedis() && write == WriteForm.INCREMENT;
     if (write != WriteForm.PUT
@@ -125,7 +131,7 @@ record Scenario(
     return new Scenario(
         name,
         title,
-        protocol.isRedis() ? protocol : Protocol.HTTP,
+        protocol == Protocol.PB ? Protocol.HTTP : protocol,
         warmup,
         length,
         0,

@@ -136,7 +136,7 @@ final class Scenarios {
     for (Protocol protocol : Protocol.values())
       if (protocol.name().equalsIgnoreCase(name)) return protocol;
     throw new IllegalArgumentException(
-        "invalid protocol: " + name + "; use http, pb, redis or redis_server");
+        "invalid protocol: " + name + "; use http, pb, redis, redis_server or cassandra");
   }
 
   private static SortedMap<String, String> strings(Config properties) {

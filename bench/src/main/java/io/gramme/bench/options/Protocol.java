@@ -8,7 +8,14 @@ public enum Protocol {
   /** The Redis port of a node. */
   REDIS,
   /** The same requests to a server of Redis itself, which has no other port. */
-  REDIS_SERVER;
+  REDIS_SERVER,
+  /** The native protocol of a node of Cassandra. */
+  CASSANDRA;
+
+  /** Whether the "node" is a server of another store. */
+  public boolean isOfOtherStore() {
+    return this == REDIS_SERVER || this == CASSANDRA;
+  }
 
   /** Whether the requests are commands of Redis. */
   public boolean isRedis() {
