@@ -131,6 +131,14 @@ class ClusterSimulationTest {
     assertThat(world.runUntilHealed().violation()).isEmpty();
   }
 
+  /** A quorum above {@code n_val}, a reaped delete, and a text that only a hint has kept. */
+  @ParameterizedTest
+  @Tag("cluster")
+  @ValueSource(longs = {70187, 70781, 72764})
+  void acceptsRareHistories(long seed) {
+    assertThat(HISTORIES.run(seed, PlantedFault.NONE).violation()).isEmpty();
+  }
+
   /** The history has no fault of a disk, so only a former member can be outdated. */
   @Test
   @Tag("cluster")

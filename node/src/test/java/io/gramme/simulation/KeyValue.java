@@ -11,7 +11,6 @@ import io.gramme.request.consensus.ConditionalWrite;
 import io.gramme.request.consensus.ConsensusPlan;
 import io.gramme.request.consensus.Decision;
 import io.gramme.request.consensus.KeyOperation;
-import io.gramme.request.coordination.MergePlan;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.ReadPlan;
@@ -19,7 +18,6 @@ import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.RequestPlanner;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
-import io.gramme.request.coordination.WritePlan;
 import io.gramme.request.coordination.running.Coordinators;
 import io.gramme.request.coordination.running.MergeCoordinator;
 import io.gramme.service.backup.BatchMerge;
@@ -48,15 +46,24 @@ public record KeyValue(NodeProcess process) {
     } else if (isConsistent(key)) {
       decide(key, new KeyOperation.Read(), options.timeout(), it -> callback.accept(it.ofRead()));
     } else {
-
-      ReadPlan plan =
-          ((RequestPlanner.Plan<ReadPlan>)
-                  planner(key).read(key, options, process.repair.sessions.raised()))
-              .plan()
-              .waitingForAll(
-                  machine.catalog().mayHaveNewReplicas(key.bucket(), machine.wallMillis()));
-      read(plan, options.timeout(), it -> callback.accept(it.asOf(machine.wallMillis())));
+      ifPossible(
+          planner(key).read(key, options, process.repair.sessions.raised()),
+          why -> callback.accept(new ReadOutcome.Refused(why)),
+          plan ->
+              read(
+                  plan.waitingForAll(
+                      machine.catalog().mayHaveNewReplicas(key.bucket(), machine.wallMillis())),
+                  options.timeout(),
+                  it -> callback.accept(it.asOf(machine.wallMillis()))));
     }
+  }
+
+  /** A client can have chosen its quorum for a higher {@code n_val} than its node knows. */
+  private <P> void ifPossible(
+      RequestPlanner.Planned<P> planned, Consumer<Refusal> refused, Consumer<P> run) {
+    if (planned instanceof RequestPlanner.Impossible<P> it)
+      process.enqueue(() -> refused.accept(it.why()));
+    else run.accept(((RequestPlanner.Plan<P>) planned).plan());
   }
 
   void read(ReadPlan plan, Duration timeout, Consumer<ReadOutcome> callback) {
@@ -80,20 +87,23 @@ public record KeyValue(NodeProcess process) {
           options.timeout(),
           it -> callback.accept(it.ofWrite()));
     } else {
-      WritePlan plan =
-          ((RequestPlanner.Plan<WritePlan>) planner(key).write(key, seen, payload, options)).plan();
-      Consumer<WriteOutcome> observed =
-          outcome -> process.world.observers.onAnswered(process, plan, outcome);
-      process.requests.running.onWrite(
-          new Coordinators.Write(
-              plan,
-              seen.fastest(),
-              Set.of(),
-              options.timeout(),
-              options.queued(),
-              options.trace(),
-              once(key, observed.andThen(callback)),
-              System.nanoTime()));
+      ifPossible(
+          planner(key).write(key, seen, payload, options),
+          why -> callback.accept(new WriteOutcome.Refused(why)),
+          plan -> {
+            Consumer<WriteOutcome> observed =
+                outcome -> process.world.observers.onAnswered(process, plan, outcome);
+            process.requests.running.onWrite(
+                new Coordinators.Write(
+                    plan,
+                    seen.fastest(),
+                    Set.of(),
+                    options.timeout(),
+                    options.queued(),
+                    options.trace(),
+                    once(key, observed.andThen(callback)),
+                    System.nanoTime()));
+          });
     }
   }
 
@@ -108,12 +118,13 @@ public record KeyValue(NodeProcess process) {
       process.enqueue(() -> callback.accept(new WriteOutcome.Refused(HAS_LEFT)));
       return;
     }
-    var planned =
-        (RequestPlanner.Plan<ConsensusPlan>)
-            ConsensusPlan.ofCondition(
-                planner(key), process.repair.sessions.raised(), key, write, reading, options);
-    process.requests.submit(
-        planned.plan(), options.timeout(), once(key, it -> callback.accept(it.ofWrite())));
+    ifPossible(
+        ConsensusPlan.ofCondition(
+            planner(key), process.repair.sessions.raised(), key, write, reading, options),
+        why -> callback.accept(new WriteOutcome.Refused(why)),
+        plan ->
+            process.requests.submit(
+                plan, options.timeout(), once(key, it -> callback.accept(it.ofWrite()))));
   }
 
   /** Stores versions again that a read has returned. */
@@ -127,11 +138,13 @@ public record KeyValue(NodeProcess process) {
       process.enqueue(() -> callback.accept(Optional.of(HAS_LEFT)));
       return;
     }
-    var planned =
-        (RequestPlanner.Plan<MergePlan>) planner(key).confirmation(key, read, options, untilMillis);
-    process.requests.run(
-        MergeCoordinator.confirmation(
-            planned.plan(), options.timeout(), options.trace(), once(key, callback)));
+    ifPossible(
+        planner(key).confirmation(key, read, options, untilMillis),
+        why -> callback.accept(Optional.of(why)),
+        plan ->
+            process.requests.run(
+                MergeCoordinator.confirmation(
+                    plan, options.timeout(), options.trace(), once(key, callback))));
   }
 
   /** Starts a read of many keys, unless the node has left or its time is disputed. */

@@ -84,9 +84,15 @@ final class RankOrder {
             .anyMatch(it -> it.time().compareTo(time) < 0);
   }
 
-  /** Plain writes with one time count as one, because their order is free. */
+  /**
+   * Plain writes with one time count as one, because their order is free. A reaped delete has taken
+   * effect, also in a history without an end.
+   */
   private boolean hasChecked(Write write, Dot replaced, Dot own) {
-    return write.kind == Write.Kind.NO_VALUE && history.mayBeAbsent(replaced, write.endMillis)
+    boolean isReaped =
+        history.reaped.stream().anyMatch(it -> isBelow(replaced, it) && isBelow(it, own));
+    return write.kind == Write.Kind.NO_VALUE
+            && (isReaped || history.mayBeAbsent(replaced, write.endMillis))
         || history.checkedBy(write).anyMatch(it -> !isBelow(it, replaced) && isBelow(it, own));
   }
 

@@ -107,10 +107,20 @@ final class UpdateHistory {
           .filter(it -> !isReassigned(it, path, known))
           .findFirst()
           .map(it -> "no " + path + ", although " + it + " put it");
+    List<ClientRequest> current =
+        remaining.stream().filter(it -> !isReassigned(it, path, known)).toList();
+    // A text that an assignment has replaced hides no other once that assignment is removed.
+    List<ClientRequest> hiding =
+        remaining.stream()
+            .filter(
+                it -> current.contains(it) || current.stream().anyMatch(next -> next.follows(it)))
+            .toList();
     boolean isRight =
         remaining.stream()
             .filter(request -> updateOf(request).puts().get(path).equals(shown.get()))
-            .anyMatch(request -> remaining.stream().noneMatch(other -> other.follows(request)));
+            .filter(
+                request -> remaining.stream().noneMatch(it -> it.seen().contains(request.number())))
+            .anyMatch(request -> hiding.stream().noneMatch(other -> other.follows(request)));
     return isRight
         ? Optional.empty()
         : Optional.of(path + " \"" + shown.get() + "\", which a later request removed or replaced");
