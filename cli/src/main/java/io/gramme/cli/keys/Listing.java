@@ -3,6 +3,7 @@ package io.gramme.cli.keys;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.base.CharMatcher;
+import com.google.common.base.Utf8;
 import io.gramme.cli.session.Action.Option;
 import io.gramme.cli.session.Action.ParsedArguments;
 import io.gramme.cli.session.NodeResponse;
@@ -19,7 +20,8 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.apache.hc.core5.http.HttpStatus;
 
@@ -35,7 +37,8 @@ final class Listing {
   private static final int PAGE_SIZE = 1_000;
   private static final String INCOMPLETE =
       "The list is not complete: some partitions could not be read from a quorum of replicas.";
-  private static final String REPLACEMENT = "\uFFFD";
+  private static final String OMITTED =
+      "The list lacks %d of %d results that would look like other names, because they have a separator, such as a line break, or are no UTF-8. Add --encoded.";
 
   /**
    * Some reader of lines ends a line at each of these. A shell drops NUL, and gets another name.
@@ -117,14 +120,13 @@ final class Listing {
     console.endProgress();
     if (!isComplete)
       return incomplete(NodeResponse.text(HttpStatus.SC_SERVICE_UNAVAILABLE, INCOMPLETE), output);
+    if (omitted > 0)
+      return incomplete(
+          NodeResponse.text(HttpStatus.SC_CONFLICT, OMITTED.formatted(omitted, count)), output);
     if (isJson) output.println("],\"complete\":true}");
     if (output.checkError()) return unwritten();
     reportInvalidNames();
-    if (omitted == 0) return NodeResponse.printed();
-    return NodeResponse.printed(
-        HttpStatus.SC_CONFLICT,
-        "The list lacks %d of %d results, because a line break or another separator in a name would look like a further name. Add --encoded or --json."
-            .formatted(omitted, count));
+    return NodeResponse.printed();
   }
 
   private NodeResponse unwritten() {
@@ -175,31 +177,37 @@ final class Listing {
   }
 
   private void write(JsonNode item, PrintWriter output) {
-    if (isJson && count > 0) output.print(',');
-    if (item.isObject()) item.properties().forEach(pair -> writePair(pair, output));
-    else if (isJson) output.printf("%s", TextNode.valueOf(shown(item.asText())));
-    else writeName(shown(item.asText()), output);
+    List<String> names = new ArrayList<>();
+    if (item.isObject())
+      item.properties().forEach(it -> names.addAll(List.of(it.getKey(), it.getValue().asText())));
+    else names.add(item.asText());
+    List<String> shown = names.stream().map(this::shown).toList();
+    boolean isText = names.stream().allMatch(this::isText);
+    if (!isText && isEscaped) invalidNames++;
+    CharMatcher ends = item.isObject() ? CELL_ENDS : LINE_ENDS;
+    boolean isExact = isText && (isJson || shown.stream().allMatch(ends::matchesNoneOf));
+    if (!isEscaped && !isExact) omitted++;
+    else if (!isJson) output.println(String.join("\t", shown));
+    else
+      output.print(
+          (count > omitted ? "," : "")
+              + (item.isObject()
+                  ? "{%s:%s}"
+                      .formatted(TextNode.valueOf(shown.get(0)), TextNode.valueOf(shown.get(1)))
+                  : TextNode.valueOf(shown.get(0))));
     count++;
   }
 
-  private void writeName(String name, PrintWriter output) {
-    if (isEscaped || LINE_ENDS.matchesNoneOf(name)) output.println(name);
-    else omitted++;
-  }
-
-  private void writePair(Map.Entry<String, JsonNode> pair, PrintWriter output) {
-    String term = shown(pair.getKey());
-    String key = shown(pair.getValue().asText());
-    if (isJson) output.printf("{%s:%s}", TextNode.valueOf(term), TextNode.valueOf(key));
-    else if (isEscaped || CELL_ENDS.matchesNoneOf(term + key)) output.printf("%s\t%s%n", term, key);
-    else omitted++;
-  }
-
   private String shown(String name) {
-    if (isEncoded) return name;
-    String text = URLDecoder.decode(name, StandardCharsets.UTF_8);
-    if (text.contains(REPLACEMENT) && !encoded(text).equals(name)) invalidNames++;
-    return text;
+    return isEncoded ? name : URLDecoder.decode(name, StandardCharsets.UTF_8);
+  }
+
+  /** Whether no byte of a name is replaced in its shown form. */
+  private boolean isText(String name) {
+    return isEncoded
+        || Utf8.isWellFormed(
+            URLDecoder.decode(name, StandardCharsets.ISO_8859_1)
+                .getBytes(StandardCharsets.ISO_8859_1));
   }
 
   private static String encoded(String text) {

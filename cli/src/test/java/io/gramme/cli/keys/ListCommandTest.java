@@ -28,11 +28,13 @@ class ListCommandTest {
   }
 
   @Test
-  void listsAllPages() {
+  void listsAllPagesWithoutNameThatIsNoText() {
     respondWithTwoPages(true);
-    assertThat(runner.run("ls", "b")).isZero();
-    assertThat(runner.out()).isEqualTo("a 1\n\uFFFD\nc\n");
-    assertThat(runner.err()).contains("1 names are no UTF-8", "--encoded");
+    assertThat(runner.run("ls", "b")).isEqualTo(1);
+    assertThat(runner.out()).isEqualTo("a 1\nc\n");
+    assertThat(runner.err()).contains("lacks 1 of 3", "no UTF-8", "--encoded");
+    assertThat(runner.run("ls", "b", "--json")).isEqualTo(1);
+    assertThat(runner.out()).contains("{\"keys\":[\"a 1\",\"c\"],\"complete\":false,");
   }
 
   @ParameterizedTest
@@ -70,7 +72,7 @@ class ListCommandTest {
     assertThat(runner.run("ls", "b", "--json")).isEqualTo(3);
     assertThat(runner.out())
         .isEqualTo(
-            "{\"keys\":[\"a 1\",\"\uFFFD\",\"c\"],\"complete\":false,\"error\":\"The list is not"
+            "{\"keys\":[\"a 1\",\"c\"],\"complete\":false,\"error\":\"The list is not"
                 + " complete: some partitions could not be read from a quorum of replicas.\"}\n");
     assertThat(runner.err()).contains("The list is not complete");
   }
