@@ -172,7 +172,9 @@ class ImportEngineTest {
 
   @Test
   void dryRunShowsRowsAndRejectionsAndStoresNothing(@TempDir Path folder) throws Exception {
-    Path file = Files.writeString(folder.resolve("t.csv"), "id;city\n1;Oslo\n1;Rome\n");
+    Path file =
+        Files.writeString(
+            folder.resolve("t.csv"), "id;city;note\n1;Oslo;" + "x".repeat(1 << 20) + "\n1;Rome;\n");
 
     RestoreRun run =
         RestoreRun.run(
@@ -189,7 +191,7 @@ class ImportEngineTest {
     assertThat(run.exit()).isEqualTo(1);
     assertThat(run.out())
         .contains("--separator ';'", "'id', 'city'", "line 2: dry/1", "city_bin=Oslo")
-        .contains("Rejected: line 3", "accept 1 and reject 1.");
+        .contains("Rejected: line 3", "Values above 1 MiB: 1.", "accept 1 and reject 1.");
     assertThat(state).isEmptyDirectory();
   }
 

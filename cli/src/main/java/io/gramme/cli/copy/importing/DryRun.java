@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
 /** Reads a whole source without a node, and shows what an import would store and reject. */
@@ -29,6 +30,9 @@ public final class DryRun implements Mode {
   private static final int FIRST_PROBLEMS = 20;
   private static final int MAX_SHOWN_BYTES = 1_000;
 
+  /** The default of the setting. A dry run asks no node. */
+  private static final int MAX_VALUE_BYTES = 1 << 20;
+
   private final Console console;
   private final ProgressMeter meter;
   private final boolean isJson;
@@ -37,6 +41,7 @@ public final class DryRun implements Mode {
   private final ArrayNode rows = document.putArray("first_rows");
   private final ArrayNode problems = document.putArray("first_problems");
   private final ArrayNode notes = document.putArray("notes");
+  private final LongAdder largeValues = new LongAdder();
   private volatile boolean needsRows = true;
 
   private DryRun(Console console, boolean isJson) {
@@ -68,6 +73,10 @@ public final class DryRun implements Mode {
       return run.end(Optional.of(e.getMessage()));
     }
     source.notes().forEach(run::note);
+    if (run.largeValues.sum() > 0)
+      run.note(
+          "Values above 1 MiB: %d. A node rejects them unless you raise gramme.http.max-value-bytes."
+              .formatted(run.largeValues.sum()));
     return run.end(Optional.empty());
   }
 
@@ -113,13 +122,14 @@ public final class DryRun implements Mode {
 
   @Override
   public BucketWork open(Bucket bucket) {
-    return keys ->
-        keys.stream()
-            .map(
-                it ->
-                    Outcome.of(
-                        it.entry(), Outcome.Kind.COPIED, needsRows ? shown(it.content()) : ""))
-            .toList();
+    return keys -> keys.stream().map(it -> accepted(it.entry(), it.content())).toList();
+  }
+
+  private Outcome accepted(Item.Entry entry, Content content) {
+    for (Content.Sibling sibling : content.siblings())
+      if (sibling.payload() instanceof Value value && value.data().size() > MAX_VALUE_BYTES)
+        largeValues.increment();
+    return Outcome.of(entry, Outcome.Kind.COPIED, needsRows ? shown(content) : "");
   }
 
   private static String shown(Content content) {

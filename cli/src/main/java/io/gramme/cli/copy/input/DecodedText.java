@@ -60,10 +60,26 @@ final class DecodedText extends Reader {
     int end = bytes.limit();
     for (int i = 0; i < end; i++) {
       byte b = bytes.get(i);
-      if (b == 0) return i % 2 == 0 ? UTF_16BE : UTF_16LE;
+      if (b == 0) return !hasWideLineEnds(i % 2) ? UTF_8 : i % 2 == 0 ? UTF_16BE : UTF_16LE;
       if (b == '\n' || b == '\r') end = Math.min(end, i + 2);
     }
     return UTF_8;
+  }
+
+  /**
+   * Whether most line feeds have a zero byte. A text in UTF-8 can have a NUL too.
+   *
+   * @param zero the place of that byte in a character, 0 or 1
+   */
+  private boolean hasWideLineEnds(int zero) {
+    int wide = 0;
+    int all = 0;
+    for (int i = 0; i < bytes.limit(); i++) {
+      if (bytes.get(i) != '\n') continue;
+      all++;
+      if (i % 2 != zero && (i ^ 1) < bytes.limit() && bytes.get(i ^ 1) == 0) wide++;
+    }
+    return all == 0 || 2 * wide > all;
   }
 
   @Override

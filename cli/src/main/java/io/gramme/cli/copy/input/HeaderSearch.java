@@ -82,6 +82,7 @@ final class HeaderSearch {
           if (!fitting.isEmpty()) {
             CsvLayout found = whole(only(fitting));
             if (isSearch) requireNoTitle(found, lines);
+            if (isSearch && wanted.isEmpty()) throw unconfirmed(found);
             if (options.headerLine().isEmpty()) requireNoSkippedRow(found);
             return checked(found.hasHeader() ? found : found.from(firstLine, start));
           }
@@ -122,6 +123,15 @@ final class HeaderSearch {
         line,
         "the header, or the first row of a table without one, must end within the first %d characters of the file."
             .formatted(InputLimits.HEADER_CHARACTERS));
+  }
+
+  /** Only a name that the command has given tells a header from a row. */
+  private InvalidFileException unconfirmed(CsvLayout found) {
+    return new InvalidFileException(
+        file,
+        found.line(),
+        "the line can be a row or a header: %s. Name the line of the header, as in --header-line %d. If the file has none, add --header-line 0."
+            .formatted(ColumnNames.shown(found.columns().names()), found.line()));
   }
 
   /** Names from an option say nothing about the first line, unless it repeats them. */
@@ -273,9 +283,13 @@ final class HeaderSearch {
     return new InvalidFileException(
         file,
         nearest.line(),
-        ("the line has %d cells, and --columns has %d names. If the header is in another"
-                + " line, name it with --header-line.")
-            .formatted(nearest.columns().names().size(), options.columns().size()));
+        "the line has %d cells, and --columns has %d names. %s"
+            .formatted(
+                nearest.columns().names().size(),
+                options.columns().size(),
+                nearest.hasHeader()
+                    ? "If the header is in another line, name it with --header-line. If the table has no header, remove the lines above it, and add --header-line 0."
+                    : "Remove any lines above the table."));
   }
 
   private InvalidFileException lacksColumn(CsvLayout layout, String subject) {

@@ -145,7 +145,9 @@ public final class ExportReader {
 
   private void begin(JsonNode line) {
     if (needsLastLine) throw invalid("an export begins, and the one before it is cut.");
-    if (!line.path(FORMAT).isInt() || line.path(FORMAT).intValue() != ExportLines.VERSION)
+    if (!line.path(FORMAT).isInt())
+      throw invalid(FORMAT + " must be a whole number, without quotes.");
+    if (line.path(FORMAT).intValue() != ExportLines.VERSION)
       throw invalid("the export has a format that only a later version of Gramme reads.");
     onBoundary(line);
   }

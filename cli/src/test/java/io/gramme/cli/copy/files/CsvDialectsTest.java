@@ -136,9 +136,12 @@ class CsvDialectsTest {
 
   @Test
   void numbersRowOfEmptyTextsInQuotesAndReportsOtherEmptyRows() {
-    assertThat(ReadFile.of("a\nx\n\"\"\n\ny\n", "--bucket b", "--number-rows").shown())
+    assertThat(
+            ReadFile.of("a\nx\n\"\"\n\ny\n", "--bucket b", "--number-rows", "--header-line 1")
+                .shown())
         .containsExactly("1 {'a':'x'}", "2 {'a':''}", "3 {'a':'y'}");
-    ReadFile read = ReadFile.of("a,b\n\"\",\"\"\n,\n\nx,y\n", "--bucket b", "--number-rows");
+    ReadFile read =
+        ReadFile.of("a,b\n\"\",\"\"\n,\n\nx,y\n", "--bucket b", "--number-rows", "--header-line 1");
     assertThat(read.shown()).containsExactly("1 {'a':'','b':''}", "2 {'a':'x','b':'y'}");
     assertThat(read.notes().lines())
         .containsExactly("Line 3 has only empty cells, and is not imported.");
@@ -148,7 +151,7 @@ class CsvDialectsTest {
   void numbersRowsWithTheRejectedOnes() {
     String file = "a;b\nx;y\n\nx\nx;y\n";
     assertThatThrownBy(() -> ReadFile.of(file, "--bucket b")).hasMessageContaining("--number-rows");
-    assertThat(ReadFile.of(file, "--bucket b", "--number-rows").shown())
+    assertThat(ReadFile.of(file, "--bucket b", "--number-rows", "--header-line 1").shown())
         .contains("1 {'a':'x','b':'y'}", "3 {'a':'x','b':'y'}");
     assertThatThrownBy(() -> ReadFile.of("Title\n" + file, "--bucket b", "--number-rows"))
         .hasMessageContaining("--header-line 2");

@@ -29,6 +29,31 @@ class SkippedLinesTest {
         .containsExactly("2 {'id':'2','name':'Bob'}");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"1,Ann\n2,Bob\n", "Ann,Oslo\nBob,Rome\n", "id,name\n1,Ann\n"})
+  void stopsIfNoOptionNamesAColumnOfFirstLine(String file) {
+    assertThatThrownBy(() -> rows(file, "--number-rows"))
+        .hasMessageContainingAll("line 1:", "--header-line 0", "--header-line 1");
+    assertThat(rows(file, "--number-rows", "--header-line 0")).hasSize(2);
+    assertThat(rows(file, "--number-rows", "--header-line 1")).hasSize(1);
+  }
+
+  @Test
+  void namesNoOptionThatTakesFirstRowBelowTitleForHeader() {
+    assertThatThrownBy(
+            () -> rows("Report\n1,Ann\n", "--key id", "--columns id,name", "--header-line 0"))
+        .hasMessageContaining("Remove any lines above")
+        .hasMessageNotContaining("--header-line");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1,Anna\0\n2,Bob\n", "1,Ann\0\n2,Bob\n"})
+  void takesNoZeroByteInTextForUtf16(String file) {
+    assertThat(rows(file, "--key id", "--columns id,name", "--header-line 0"))
+        .hasSize(2)
+        .endsWith("2 {'id':'2','name':'Bob'}");
+  }
+
   @Test
   void skipsHeaderThatRepeatsTheNamedColumns() {
     assertThat(rows("ID,Full Name\n2,Bob\n", "--key id", "--columns id,full_name"))
@@ -65,22 +90,23 @@ class SkippedLinesTest {
 
   @Test
   void keepsDashesThatUnderlineNoName() {
-    assertThat(rows("height,weight\n--,--\n1,2\n", "--number-rows")).hasSize(2);
+    assertThat(rows("height,weight\n--,--\n1,2\n", "--number-rows", "--header-line 1")).hasSize(2);
     assertThat(rows("operator\n==\n", "--key operator")).hasSize(1);
-    assertThat(rows("height,weight\n------,--------\n1,2\n", "--number-rows")).hasSize(1);
+    assertThat(rows("height,weight\n------,--------\n1,2\n", "--number-rows", "--header-line 1"))
+        .hasSize(1);
     assertThat(rows("|height|weight|\n|---|---|\n|1|2|\n", "--key height")).hasSize(1);
   }
 
   @Test
   void keepsRowThatLooksLikeAWrongCount() {
-    assertThat(rows("note\nx\n(7 rows)\n(2 rows)\n", "--number-rows"))
+    assertThat(rows("note\nx\n(7 rows)\n(2 rows)\n", "--number-rows", "--header-line 1"))
         .containsExactly("1 {'note':'x'}", "2 {'note':'(7 rows)'}");
   }
 
   @Test
   void stopsAtOnlyCellThatEqualsTheHeader() {
     String file = "word\nwood\nword\n";
-    assertThatThrownBy(() -> rows(file, "--number-rows"))
+    assertThatThrownBy(() -> rows(file, "--number-rows", "--header-line 1"))
         .hasMessageContainingAll("line 3:", "--columns and --header-line 1");
     assertThat(rows(file, "--key w", "--columns w", "--header-line 1")).hasSize(2);
   }
