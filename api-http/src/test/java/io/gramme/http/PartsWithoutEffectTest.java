@@ -51,6 +51,12 @@ class PartsWithoutEffectTest {
           POST /buckets/b/batch?returnbody=true |                        | {"get":["k"]} | parameter returnbody
           POST /types/sets/buckets/b/datatypes/k | X-Riak-Index-a_bin: b | {"add":"a"} | header X-Riak-Index-a_bin
           PUT /types/locks/buckets/b/keys/k?w=3 |                        | 2 | w above 2 has no effect
+          PUT /buckets/b/keys/k                 | X-Riak-Indx-a_bin: b   | 2 | nearest header is X-Riak-Index-
+          POST /types/sets/buckets/b/datatypes/k | | {"add":"a","remove_al":["b"]} | nearest field is remove_all
+          POST /buckets/b/batch | | {"write":[{"key":"k","value":2,"expire_in":5}]} | nearest field is expires_in
+          PUT /buckets/b/indexes/c_bin          |       | {"feild":"/c"}     | nearest field is field
+          PUT /buckets/b/props                  |       | {"prop":{"r":1}}   | nearest field is props
+          PUT /buckets/b/props | | {"props":{"gramme_index":{}}} | nearest property is gramme_indexes
           POST /admin/ring/commit?force=true    |                        | {"plan":"a"} | parameter force
           POST /admin/ring/commit               |          | {"plan":"a","forse":true} | nearest field is force
           POST /admin/ring/changes | | {"change":"leave","node":"a","zone":"b"} | field zone

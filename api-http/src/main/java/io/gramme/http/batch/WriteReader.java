@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.google.common.collect.ImmutableBiMap;
 import com.google.common.primitives.Ints;
 import io.gramme.api.metadata.HeaderSyntax;
+import io.gramme.api.text.UnknownPart;
 import io.gramme.core.model.Attributes;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Excerpt;
@@ -15,6 +16,7 @@ import io.gramme.http.object.SiblingsDocument;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Reads one write of a batch. Its value has the form that {@link SiblingsDocument} writes, so a
@@ -61,6 +64,11 @@ final class WriteReader {
           "metadata",
           "indexes",
           "links");
+
+  private static final List<String> FIELDS =
+      Stream.of(List.of("key", "delete"), OF_VALUES, HEADERS.keySet())
+          .flatMap(Collection::stream)
+          .toList();
 
   private final JsonParser parser;
   private final BodyPart body;
@@ -126,8 +134,7 @@ final class WriteReader {
               "the value has metadata or terms that only Protocol Buffers can store; a write without the field "
                   + name
                   + " drops them");
-      default ->
-          throw new InvalidBatchException("a write has no field '" + new Excerpt(name) + "'");
+      default -> throw new InvalidBatchException(new UnknownPart("field", name, FIELDS).sentence());
     }
   }
 

@@ -4,6 +4,7 @@ import io.gramme.api.buckets.PropertyChange;
 import io.gramme.api.buckets.PropertyChanges;
 import io.gramme.api.buckets.PropertyOutcome;
 import io.gramme.api.limits.Limits;
+import io.gramme.api.text.UnknownPart;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.cluster.catalog.CatalogKeeper;
 import io.gramme.core.model.Excerpt;
@@ -132,7 +133,18 @@ public final class PropertiesResource {
           Response.text(400, BAD_FORM + "\n" + invalid.getMessage() + "\n"));
     }
     Optional<Map<String, Object>> change = properties(document);
-    if (change.isEmpty()) return DeferredResponse.now(Response.text(400, BAD_FORM));
+    if (change.isEmpty())
+      return DeferredResponse.now(
+          Response.text(
+              400,
+              BAD_FORM
+                  + UnknownPart.fieldIn(document.keySet(), List.of("props"))
+                      .filter(
+                          any ->
+                              document.size() == 1
+                                  && document.values().iterator().next() instanceof Map)
+                      .map(it -> "\n" + it.sentence() + "\n")
+                      .orElse("")));
     for (String name : document.keySet())
       if (!FIELDS.contains(name))
         return DeferredResponse.now(

@@ -1,6 +1,7 @@
 package io.gramme.http.datatype;
 
 import io.gramme.api.datatypes.DataTypeRules;
+import io.gramme.api.text.UnknownPart;
 import io.gramme.core.datatypes.Field;
 import io.gramme.core.datatypes.Operation;
 import io.gramme.core.datatypes.Operation.AddToSketch;
@@ -142,7 +143,9 @@ record OperationParser(int precision) {
     Map<String, Object> operations = new HashMap<>();
     if (json instanceof Map<?, ?> object)
       object.forEach((name, value) -> operations.put(String.valueOf(name), value));
-    if (!operations.isEmpty() && permitted.containsAll(operations.keySet())) return operations;
+    Optional<UnknownPart> unknown = UnknownPart.fieldIn(operations.keySet(), permitted);
+    if (unknown.isPresent()) throw new IllegalArgumentException(unknown.get().sentence());
+    if (!operations.isEmpty()) return operations;
     throw new IllegalArgumentException(
         "an update of a "
             + type.text()

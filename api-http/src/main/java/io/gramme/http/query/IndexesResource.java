@@ -4,6 +4,7 @@ import com.google.common.base.Ascii;
 import com.google.common.base.Utf8;
 import io.gramme.api.buckets.PropertyChanges;
 import io.gramme.api.buckets.PropertyOutcome;
+import io.gramme.api.text.UnknownPart;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.cluster.catalog.CatalogKeeper;
 import io.gramme.core.index.IndexName;
@@ -22,6 +23,7 @@ import io.gramme.service.query.IndexBuilds;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -92,7 +94,9 @@ public record IndexesResource(IndexBuilds builds, PropertyChanges changes) {
     } catch (IllegalArgumentException invalid) {
       return refusal(400, BAD_FORM + invalid.getMessage() + "\n");
     }
-    return document.size() == 1 && document.get("field") instanceof String field
+    Optional<UnknownPart> unknown = UnknownPart.fieldIn(document.keySet(), List.of("field"));
+    if (unknown.isPresent()) return refusal(400, BAD_FORM + unknown.get().sentence() + "\n");
+    return document.get("field") instanceof String field
         ? response(changes.declare(bucket, properties, name, field))
         : refusal(400, BAD_FORM);
   }

@@ -20,6 +20,14 @@ public record UnknownPart(String kind, String name, Collection<String> known) {
   /** A similar name differs in at most one of this many letters. */
   private static final int LETTERS_PER_MISTAKE = 2;
 
+  /** The first field of a JSON object that is not known. */
+  public static Optional<UnknownPart> fieldIn(Collection<String> names, Collection<String> known) {
+    return names.stream()
+        .filter(name -> !known.contains(name))
+        .findFirst()
+        .map(name -> new UnknownPart("field", name, known));
+  }
+
   /** The refusal, with the nearest known name or else with all of them. */
   public String sentence() {
     return sentence(nearest().map(it -> "the nearest " + kind + " is " + it).orElseGet(this::all));
@@ -42,12 +50,19 @@ public record UnknownPart(String kind, String name, Collection<String> known) {
   }
 
   private Optional<String> nearest() {
-    String typed = letters();
     return known.stream()
-        .filter(it -> isSimilar(typed, letters(it)))
+        .filter(it -> isSimilar(lettersBeside(it), letters(it)))
         .min(
-            Comparator.<String>comparingInt(it -> EditDistance.between(typed, letters(it)))
+            Comparator.<String>comparingInt(
+                    it -> EditDistance.between(lettersBeside(it), letters(it)))
                 .thenComparing(Comparator.naturalOrder()));
+  }
+
+  /** A known name that ends with a hyphen is a prefix, so the last word does not count. */
+  private String lettersBeside(String real) {
+    return real.endsWith("-")
+        ? letters(name.replaceFirst("(?i)^(x-riak-[^-]+)-.*", "$1"))
+        : letters();
   }
 
   /** The first check bounds the work for a long name. */

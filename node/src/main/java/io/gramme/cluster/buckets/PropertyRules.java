@@ -126,7 +126,9 @@ public final class PropertyRules {
               !name.startsWith(OWN_PREFIX),
               name,
               "unknown_property",
-              "only " + String.join(", ", BucketProperties.OWN) + " of this prefix");
+              PropertyNames.nearest(name)
+                  .map(it -> "no value; the nearest property is " + it)
+                  .orElse("only " + String.join(", ", BucketProperties.OWN) + " of this prefix"));
     };
   }
 

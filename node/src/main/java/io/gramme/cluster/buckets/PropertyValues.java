@@ -20,7 +20,7 @@ final class PropertyValues {
 
   /** A reason why a value cannot be stored. */
   enum Flaw {
-    NULL("not_a_value", "any value but null, which would read as absent"),
+    NULL("not_a_value", "no null, which would read as absent"),
     TEXT("not_text", "Unicode text without unpaired surrogates"),
     NUMBER("out_of_range", "numbers from -1.79e308 to 1.79e308"),
     NAME("name_too_long", "names of at most " + MAX_NAME_CHARACTERS + " characters");
