@@ -2,6 +2,16 @@ package io.gramme.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.core.causality.Dot;
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.Version;
+import io.gramme.core.causality.VersionVector;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.Value;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +54,24 @@ class SiblingsSwitchTest {
     assertThat(set("/buckets/first/props", "allow_mult", true).status()).isEqualTo(204);
     assertThat(send("DELETE", "/buckets/first/props", "").status()).isEqualTo(409);
     assertThat(send("DELETE", "/buckets/first/props?force=true", "").status()).isEqualTo(204);
+  }
+
+  @Test
+  void turnsSiblingsOffInSmallBucketWhoseKeysHaveNone() {
+    String bucket = "/types/siblings/buckets/small";
+    send("PUT", bucket + "/keys/k", "1");
+    Key key = new Key(new Bucket("siblings", Blob.utf8("small")), Blob.utf8("k"));
+    server.bulk.agreed = Map.of(key, Siblings.of(version(1)).merge(Siblings.of(version(2))));
+    assertThat(set(bucket + "/props", "allow_mult", false).status()).isEqualTo(409);
+    server.bulk.agreed = Map.of(key, Siblings.of(version(1)));
+    assertThat(set(bucket + "/props", "allow_mult", false).status()).isEqualTo(204);
+    assertThat(set(bucket + "/props", "allow_mult", true).status()).isEqualTo(409);
+    server.bulk.agreed = Map.of();
+  }
+
+  private static Version version(long writer) {
+    return new Version(
+        new Dot(writer, 1), HybridTime.ofMillis(1), VersionVector.EMPTY, Value.text("1"));
   }
 
   @Test

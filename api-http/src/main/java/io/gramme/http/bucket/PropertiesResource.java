@@ -14,6 +14,7 @@ import io.gramme.http.exchange.Json;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Warnings;
+import io.gramme.service.bulk.BulkRecords;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.listing.Listing;
 import java.util.HashMap;
@@ -41,8 +42,8 @@ public final class PropertiesResource {
   private final PropertyChanges changes;
   private final Limits limits;
 
-  public PropertiesResource(Buckets buckets, Listing listing, Limits limits) {
-    this.changes = new PropertyChanges(buckets, listing, limits);
+  public PropertiesResource(Buckets buckets, Listing listing, BulkRecords bulk, Limits limits) {
+    this.changes = new PropertyChanges(buckets, listing, bulk, limits);
     this.limits = limits;
   }
 

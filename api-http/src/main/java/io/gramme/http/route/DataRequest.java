@@ -158,7 +158,11 @@ record DataRequest(Request request, Resources to, AuditedRequests audited) {
   private IndexesResource indexes() {
     return new IndexesResource(
         to.services().indexBuilds(),
-        new PropertyChanges(to.services().buckets(), to.services().listing(), to.keys().limits()));
+        new PropertyChanges(
+            to.services().buckets(),
+            to.services().listing(),
+            to.services().bulk(),
+            to.keys().limits()));
   }
 
   private DeferredResponse oldBucket(BucketPath path, BucketProperties props) {

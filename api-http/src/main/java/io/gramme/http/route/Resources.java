@@ -69,7 +69,7 @@ public record Resources(
       Limits limits,
       MemoryBudget memory) {
     PropertiesResource properties =
-        new PropertiesResource(services.buckets(), services.listing(), limits);
+        new PropertiesResource(services.buckets(), services.listing(), services.bulk(), limits);
     TypesResource types = new TypesResource(services.buckets(), properties);
     KeyWindows windows = new KeyWindows(memory.responses());
     return new Resources(

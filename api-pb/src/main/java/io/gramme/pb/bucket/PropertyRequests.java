@@ -114,6 +114,7 @@ public record PropertyRequests(Call call) {
   }
 
   private PropertyChanges changes() {
-    return new PropertyChanges(buckets(), call.services().listing(), call.limits());
+    return new PropertyChanges(
+        buckets(), call.services().listing(), call.services().bulk(), call.limits());
   }
 }

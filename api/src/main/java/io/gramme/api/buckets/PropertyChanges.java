@@ -22,6 +22,7 @@ import io.gramme.core.model.Bucket;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.Excerpt;
 import io.gramme.core.model.RequestFailure;
+import io.gramme.service.bulk.BulkRecords;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.listing.Listing;
 import io.gramme.service.ring.ExtraReplicas;
@@ -44,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * Checks changes of properties, and stores them. The log and the outcome name what a change ends.
  * Thread-safe.
  */
-public record PropertyChanges(Buckets buckets, Listing listing, Limits limits) {
+public record PropertyChanges(Buckets buckets, Listing listing, BulkRecords bulk, Limits limits) {
 
   private static final Logger LOG = LoggerFactory.getLogger(PropertyChanges.class);
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -136,7 +137,9 @@ public record PropertyChanges(Buckets buckets, Listing listing, Limits limits) {
       Optional<SiblingsSwitch> siblings,
       boolean isForced,
       Supplier<CompletionStage<PropertyOutcome>> store) {
-    return siblings.isEmpty() || isForced ? store.get() : siblings.get().ifEmpty(listing, store);
+    return siblings.isEmpty() || isForced
+        ? store.get()
+        : siblings.get().ifHarmless(listing, bulk, store);
   }
 
   /**

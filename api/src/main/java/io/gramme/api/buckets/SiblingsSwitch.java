@@ -3,10 +3,14 @@ package io.gramme.api.buckets;
 import io.gramme.api.buckets.PropertyOutcome.NotStored;
 import io.gramme.api.buckets.PropertyOutcome.Reason;
 import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Key;
+import io.gramme.service.bulk.BulkRecords;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.listing.Listing;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,6 +32,12 @@ import java.util.stream.Stream;
 record SiblingsSwitch(Listing.Subject keys, boolean turnsOff) {
 
   private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(10);
+
+  /**
+   * A bucket with so few keys needs no force to turn siblings off if none has any. The tests of
+   * Riak's clients do that, and Protocol Buffers have no force.
+   */
+  private static final int MAX_READ_KEYS = 100;
 
   private static final String PRICE_OF_OFF =
       "Without siblings, a read returns only the newest sibling of a key, and the next write"
@@ -70,19 +80,36 @@ record SiblingsSwitch(Listing.Subject keys, boolean turnsOff) {
                     new Listing.BucketNames(type, true), before.with(own).keepsSiblings()));
   }
 
-  /** Stores the change only if it is certain that there are no keys. */
-  CompletionStage<PropertyOutcome> ifEmpty(
-      Listing listing, Supplier<CompletionStage<PropertyOutcome>> store) {
+  /** Stores the change only if it is certain that it hides no sibling, and reveals none. */
+  CompletionStage<PropertyOutcome> ifHarmless(
+      Listing listing, BulkRecords bulk, Supplier<CompletionStage<PropertyOutcome>> store) {
+    int maxKeys = turnsOff && keys instanceof Listing.Keys ? MAX_READ_KEYS : 0;
     return new KeySearch(listing, keys)
-        .run(SEARCH_TIMEOUT)
+        .run(maxKeys + 1, SEARCH_TIMEOUT)
         .thenCompose(
             outcome -> {
               if (outcome instanceof Listing.Page page) {
-                if (!page.names().isEmpty()) return refused(Reason.CONFLICT, "stores keys there");
-                if (page.next().isWhole()) return store.get();
+                if (page.names().size() > maxKeys) return hasKeys();
+                if (page.next().isWhole())
+                  return page.names().isEmpty() ? store.get() : ifSingle(page.names(), bulk, store);
               }
               return refused(Reason.UNCONFIRMED, "cannot tell now whether it stores keys there");
             });
+  }
+
+  private CompletionStage<PropertyOutcome> ifSingle(
+      List<Blob> names, BulkRecords bulk, Supplier<CompletionStage<PropertyOutcome>> store) {
+    Bucket bucket = ((Listing.Keys) keys).bucket();
+    return bulk.read(names.stream().map(name -> new Key(bucket, name)).toList())
+        .thenCompose(
+            agreed ->
+                agreed.values().stream().filter(it -> it.size() <= 1).count() == names.size()
+                    ? store.get()
+                    : hasKeys());
+  }
+
+  private CompletionStage<PropertyOutcome> hasKeys() {
+    return refused(Reason.CONFLICT, "stores keys there");
   }
 
   private CompletionStage<PropertyOutcome> refused(Reason reason, String finding) {
