@@ -26,7 +26,7 @@ ask_operator_at() {
   fi
   trusted=$(cat "$run/tls-ca" 2>/dev/null) || trusted=ca.pem
   # The certificate of every node is valid for localhost. Other users can read the arguments of curl, but not its input.
-  operator_login "$run" | curl -gsS --max-time 3 -K - --cacert <(text_of "$folder/$trusted") --connect-to "localhost:$port:$address" \
+  operator_login "$run" | curl -gsS --max-time 3 -K - --cacert <(text_of "$folder/$trusted" 2>/dev/null) --connect-to "localhost:$port:$address" \
     "$@" "https://localhost:$port$path" 2>/dev/null
 }
 
