@@ -1,7 +1,7 @@
 package io.gramme.http.bucket;
 
+import io.gramme.core.codec.BucketLine;
 import io.gramme.core.model.Blob;
-import io.gramme.core.model.BucketLine;
 import io.gramme.service.listing.Listing;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

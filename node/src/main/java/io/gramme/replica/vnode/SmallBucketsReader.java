@@ -1,10 +1,10 @@
 package io.gramme.replica.vnode;
 
 import io.gramme.core.causality.Siblings;
+import io.gramme.core.codec.BucketLine;
+import io.gramme.core.codec.BucketLine.Kind;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
-import io.gramme.core.model.BucketLine;
-import io.gramme.core.model.BucketLine.Kind;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.ListNames;

@@ -1,11 +1,11 @@
 package io.gramme.service.listing;
 
+import io.gramme.core.codec.BucketLine;
 import io.gramme.core.codec.ByteReader;
 import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
-import io.gramme.core.model.BucketLine;
 import io.gramme.request.coordination.Refusal;
 import java.time.Duration;
 import java.util.Base64;

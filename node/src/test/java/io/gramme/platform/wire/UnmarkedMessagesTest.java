@@ -34,9 +34,9 @@ class UnmarkedMessagesTest {
       AccessKeeper: Change
       Admission: Ask ChangeBounds Observe
       AntiEntropy: BucketsChanged Compare PeersChanged RingChanged
-      BucketKeeper: Change Create Reset
+      BucketKeeper: Change Create Mark Reset
       BundleProtocol: PerformPart
-      CatalogKeeper: PeersChanged RingCreated RingKnown RingMissing
+      CatalogKeeper: HorizonDue PeersChanged RingCreated RingKnown RingMissing
       Coordinators: ChangeLimits PeersChanged Read Run Stop Write
       FeedCoordinator: CreatePage FindLogEnds
       HintBuffers: Asked DamageFound PeersChanged PendingRepairFound RingChanged

@@ -1,8 +1,7 @@
-package io.gramme.core.model;
+package io.gramme.core.codec;
 
-import io.gramme.core.codec.ByteReader;
-import io.gramme.core.codec.ByteWriter;
-import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
 
 /**
  * One fact about a bucket, in a list of the small buckets of a type. Its bytes sort by bucket, kind
