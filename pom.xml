@@ -32,7 +32,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
@@ -43,31 +43,30 @@
     <logback.version>1.6.10</logback.version>
     <leveldbjni.version>1.8</leveldbjni.version>
     <leveldb-java.version>0.12</leveldb-java.version>
-    <rocksdbjni.version>11.8.1</rocksdbjni.version>
+    <rocksdbjni.version>11.14.0</rocksdbjni.version>
     <httpcore.version>5.5.1</httpcore.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <guava.version>33.8.0-jre</guava.version>
-    <icu4j.version>78.3</icu4j.version>
-    <re2j.version>1.8</re2j.version>
+    <icu4j.version>79.1</icu4j.version>
+    <re2j.version>1.9</re2j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
     <micrometer.version>1.18.1</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
 
-    <junit.version>5.14.4</junit.version>
+    <junit.version>6.1.3</junit.version>
     <!-- Later versions print notices into every run. -->
     <jqwik.version>1.9.3</jqwik.version>
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.4.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <selenium.version>4.55.0</selenium.version>
     <riak-client.version>2.1.1</riak-client.version>
 
-    <!-- The newest that runs on Java 17; the profile below has the one for later JDKs. -->
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
 
-    <!-- On two cores, Java 17 otherwise starts a thread for each callback of a future. -->
+    <!-- On two cores, the callbacks of futures would otherwise share too few threads. -->
     <jvm.args>-Djava.util.concurrent.ForkJoinPool.common.parallelism=4</jvm.args>
     <!-- Most test code runs too briefly for the optimizing compiler, which would use half of the CPU time. The Netty
          of Riak's client needs the two open packages. -->
@@ -206,7 +205,7 @@
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
+        <artifactId>archunit-junit6</artifactId>
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
@@ -314,7 +313,6 @@
           <plugin>
             <!-- An unknown name would select no test, and pass. -->
             <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.7.0</version>
             <inherited>false</inherited>
             <executions>
               <execution>
@@ -402,15 +400,6 @@
         <skipTests>true</skipTests>
       </properties>
     </profile>
-    <profile>
-      <id>later-jdk</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <google-java-format.version>1.35.0</google-java-format.version>
-      </properties>
-    </profile>
   </profiles>
 
   <build>
@@ -480,16 +469,39 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>io.github.git-commit-id</groupId>
           <artifactId>git-commit-id-maven-plugin</artifactId>
-          <version>9.2.0</version>
+          <version>10.1.1</version>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>tools</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>${maven.compiler.release}</version>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
@@ -505,7 +517,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.6</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>-Xmx768m ${jvm.args} ${test.jvm.args} ${test.waits}</argLine>
           <trimStackTrace>false</trimStackTrace>
@@ -536,7 +548,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <includes>

@@ -10,8 +10,7 @@
     <dependency>
       <groupId>com.google.errorprone</groupId>
       <artifactId>error_prone_core</artifactId>
-      <!-- Later versions need Java 21. -->
-      <version>2.42.0</version>
+      <version>2.54.0</version>
     </dependency>
   </dependencies>
 </project>

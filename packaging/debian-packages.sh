@@ -20,6 +20,5 @@ install_packages() {
 create_debian() {
   # The proxies and checks of this machine apply to the installation too.
   apt-config dump --format '%F "%v";%n' | grep -E '^Acquire::(Check-|.*[Pp]roxy)' >"$1.options" || true
-  mmdebstrap --quiet --mode=root --variant=apt "--aptopt=$1.options" "--include=openjdk-17-jre-headless,$3" \
-    "$2" "$1" /etc/apt/sources.list.d/debian.sources
+  mmdebstrap --quiet --mode=root --variant=apt "--aptopt=$1.options" "--include=openjdk-25-jre-headless,$3" "$2" "$1"
 }

@@ -8,7 +8,7 @@ CASSANDRA_SETTINGS=$'commitlog_sync: periodic\ncommitlog_sync_period: 10s'
 
 # Installs Cassandra in a directory, by Maven: install_cassandra DIR
 install_cassandra() {
-  [ ! -f "$1/installed-$CASSANDRA_VERSION" ] || return 0
+  [ ! -f "$1/installed-$CASSANDRA_VERSION-with-java" ] || return 0
   command -v mvn >/dev/null 2>&1 || die "Maven is not installed. It downloads Cassandra." 2
   complain "Downloading Cassandra $CASSANDRA_VERSION."
   mkdir -p "$1"
@@ -29,7 +29,9 @@ install_cassandra() {
 XML
   mvn -B -q -f "$1/pom.xml" dependency:copy-dependencies -DoutputDirectory="$1/lib" >&2 \
     || die "The download of Cassandra failed. Maven prints the reason above."
-  touch "$1/installed-$CASSANDRA_VERSION"
+  # Cassandra 5 runs on no later Java.
+  micromamba create -y -q -p "$1/jdk" -c conda-forge openjdk=17 >&2 || die "The download of Java 17 for Cassandra needs micromamba."
+  touch "$1/installed-$CASSANDRA_VERSION-with-java"
 }
 
 # Writes the settings of a node that its own defaults lack: configure_cassandra DIR ADDRESS
@@ -80,7 +82,7 @@ start_cassandra() {
     packages+=" --add-opens $package=ALL-UNNAMED"
   done
   # shellcheck disable=SC2086
-  "$JAVA" "-Xms$CASSANDRA_HEAP" "-Xmx$CASSANDRA_HEAP" -Xss512k -XX:+UseG1GC -XX:+ParallelRefProcEnabled \
+  "$1/jdk/bin/java" "-Xms$CASSANDRA_HEAP" "-Xmx$CASSANDRA_HEAP" -Xss512k -XX:+UseG1GC -XX:+ParallelRefProcEnabled \
     -XX:MaxTenuringThreshold=1 -XX:G1HeapRegionSize=16m -XX:G1RSetUpdatingPauseTimePercent=5 -XX:MaxGCPauseMillis=300 \
     -XX:InitiatingHeapOccupancyPercent=70 -XX:+AlwaysPreTouch -XX:+PerfDisableSharedMem -Djava.net.preferIPv4Stack=true \
     -Djdk.attach.allowAttachSelf=true -Dio.netty.tryReflectionSetAccessible=true "${JVM_FLAGS[0]}" $packages \

@@ -37,7 +37,7 @@ has_archive() {
 # The archive gets its name when it is complete. Callers can ignore a failure, because only the start time depends on it:
 # make_archive [COMMAND PREFIX...]
 make_archive() {
-  local archive unfinished folder recording requests=0 code=0
+  local archive unfinished folder code=0
   archive=$(archive)
   unfinished=$archive.$BASHPID
   common_flags
@@ -46,11 +46,10 @@ make_archive() {
   find "$DIST" -maxdepth 1 -name 'node-*.jsa.*' -mmin +10 -delete 2>/dev/null || true
   # Other scripts see this file, and do not create the archive too.
   if ! : 2>/dev/null >"$unfinished"; then rm -rf "$folder"; return 1; fi
-  recording=(-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "-XX:ArchiveClassesAtExit=$unfinished")
-  if stores_profiles; then recording=(-Xmx512m -XX:+UseG1GC "-XX:AOTCacheOutput=$unfinished") requests=10000; fi
-  "$@" "$JAVA" "${JVM_FLAGS[@]}" "${recording[@]}" -Xlog:disable "-Dlogback.configurationFile=$ROOT/conf/logback.xml" \
+  "$@" "$JAVA" "${JVM_FLAGS[@]}" -Xmx512m -XX:+UseG1GC "-XX:AOTCacheOutput=$unfinished" \
+    -Xlog:disable "-Dlogback.configurationFile=$ROOT/conf/logback.xml" \
     -Dgramme.log.to=file "-Dgramme.log.dir=$folder" "-Djava.io.tmpdir=$folder" \
-    -cp "$DIST/lib/*" "$TRAINING_CLASS" "$folder" "$requests" </dev/null >"$folder/out.log" 2>&1 || code=$?
+    -cp "$DIST/lib/*" "$TRAINING_CLASS" "$folder" 10000 </dev/null >"$folder/out.log" 2>&1 || code=$?
   if [ "$code" -ne 0 ]; then
     complain "The class archive was not created, so nodes start more slowly. The end of the log:"
     tail -n 12 "$folder/gramme.log" "$folder/out.log" 2>/dev/null | sed 's/^/  /' >&2
@@ -88,7 +87,7 @@ is_wanted() { [ -e "$BACKGROUND" ] && [ ! -s "$BACKGROUND" ]; }
 while_wanted() {
   local pid
   is_wanted || return 1
-  # It gets its own process group, because Java 25 writes the archive in a second process.
+  # It gets its own process group, because the JVM writes the archive in a second process.
   set -m
   nice -n 19 "$@" &
   pid=$!

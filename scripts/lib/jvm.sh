@@ -5,10 +5,10 @@ find_java() {
   if [ -n "${JAVA_HOME:-}" ]; then
     JAVA=$JAVA_HOME/bin/java
     JAVA=$(absolute "$JAVA")
-    [ -x "$JAVA" ] || die "JAVA_HOME is $JAVA_HOME, which contains no bin/java. Set it to a JDK or JRE, 17 or newer." 2
+    [ -x "$JAVA" ] || die "JAVA_HOME is $JAVA_HOME, which contains no bin/java. Set it to a JDK or JRE, 25 or newer." 2
   else
     JAVA=$(command -v java || true)
-    [ -n "$JAVA" ] || die "Java is not installed. Install a JDK or JRE, 17 or newer, or set JAVA_HOME." 2
+    [ -n "$JAVA" ] || die "Java is not installed. Install a JDK or JRE, 25 or newer, or set JAVA_HOME." 2
   fi
   # The file "release" of a JDK contains its version. "java -version" would start a JVM. Each command of an operator needs
   # the version, so this function starts as few processes as possible.
@@ -24,22 +24,17 @@ find_java() {
   JAVA_RELEASE=${quoted:-unknown}
   JAVA_VERSION=${quoted#1.}
   JAVA_VERSION=${JAVA_VERSION%%[!0-9]*}
-  [ "${JAVA_VERSION:-0}" -ge 17 ] || die "$JAVA is Java ${quoted:-unknown}. Gramme needs 17 or newer: install it or set JAVA_HOME." 2
+  [ "${JAVA_VERSION:-0}" -ge 25 ] || die "$JAVA is Java ${quoted:-unknown}. Gramme needs 25 or newer: install it or set JAVA_HOME." 2
 }
-
-# Whether the JVM stores profiles of the code in the class archive, and so compiles the code earlier.
-stores_profiles() { [ "$JAVA_VERSION" -ge 25 ]; }
 
 # Sets JVM_FLAGS to the options of every JVM that runs code of a node.
 common_flags() {
-  # With two cores or fewer, Java 17 otherwise starts a thread for each callback of a future.
+  # With two cores or fewer, the callbacks of futures would otherwise share too few threads.
   JVM_FLAGS=(-Djava.util.concurrent.ForkJoinPool.common.parallelism=4)
-  if [ "$JAVA_VERSION" -ge 24 ]; then
-    # Pekko and LevelDB call methods about which newer JDKs print warnings.
-    JVM_FLAGS+=(--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED)
-  fi
+  # Pekko and LevelDB call methods about which the JVM prints warnings.
+  JVM_FLAGS+=(--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED)
   # The archive would otherwise contain machine code that another processor may not run (JDK-8388703).
-  if stores_profiles; then JVM_FLAGS+=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching); fi
+  JVM_FLAGS+=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching)
 }
 
 # Less than half of the defaults. The code of a request lies in many small methods. By default the optimizing compiler puts
@@ -58,18 +53,10 @@ launcher_flags() {
   JVM_FLAGS+=(-XX:Tier4InvocationThreshold=10000 -XX:Tier4MinInvocationThreshold=1200
     -XX:Tier4CompileThreshold=30000 -XX:Tier4BackEdgeThreshold=80000)
   JVM_FLAGS+=("${INLINING[@]}")
-  # By default, a thread wakes 20 times a second to update the counters of jstat. Java 25 has no such thread.
-  [ "$JAVA_VERSION" -ge 25 ] || JVM_FLAGS+=(-XX:PerfDataSamplingInterval=1000)
-  if [ "$JAVA_VERSION" -ge 21 ] && ! stores_profiles; then
-    JVM_FLAGS+=(-XX:+UseZGC)
-    # Since Java 24, ZGC is always generational, and the option does not exist.
-    [ "$JAVA_VERSION" -ge 24 ] || JVM_FLAGS+=(-XX:+ZGenerational)
-  else
-    # By default, a small heap has regions of 1 MiB. A value of 1 MiB then takes two whole regions.
-    JVM_FLAGS+=(-XX:G1HeapRegionSize=4m)
-    # The processor then translates fewer addresses; docs/develop/decisions/0026.
-    if grep -qsE '\[(always|madvise)\]' /sys/kernel/mm/transparent_hugepage/enabled; then
-      JVM_FLAGS+=(-XX:+UseTransparentHugePages)
-    fi
+  # By default, a small heap has regions of 1 MiB. A value of 1 MiB then takes two whole regions.
+  JVM_FLAGS+=(-XX:G1HeapRegionSize=4m)
+  # The processor then translates fewer addresses; docs/develop/decisions/0026.
+  if grep -qsE '\[(always|madvise)\]' /sys/kernel/mm/transparent_hugepage/enabled; then
+    JVM_FLAGS+=(-XX:+UseTransparentHugePages)
   fi
 }

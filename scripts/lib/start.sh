@@ -12,10 +12,7 @@ node_command() {
   # The options of the operator can select another collector. The JVM refuses two.
   if ! [[ " ${JVM_FLAGS[*]} " =~ \ -XX:\+Use[A-Za-z0-9]+GC\  ]]; then JVM_FLAGS+=(-XX:+UseG1GC); fi
   # The JVM ignores an archive that it cannot use. The last option hides its warning.
-  if has_archive; then
-    if stores_profiles; then JVM_FLAGS+=("-XX:AOTCache=$(archive)" '-Xlog:aot*=off' '-Xlog:cds*=off')
-    else JVM_FLAGS+=("-XX:SharedArchiveFile=$(archive)" -Xshare:auto '-Xlog:cds*=off'); fi
-  fi
+  if has_archive; then JVM_FLAGS+=("-XX:AOTCache=$(archive)" '-Xlog:aot*=off' '-Xlog:cds*=off'); fi
   # In Linux's batch policy, a thread that wakes up does not interrupt another one; docs/develop/decisions/0024.
   local policy=()
   if chrt -b 0 true 2>/dev/null; then policy=(chrt -b 0); fi

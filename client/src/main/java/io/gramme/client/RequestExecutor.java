@@ -163,7 +163,7 @@ final class RequestExecutor {
   private Route route(List<Endpoint> preferenceList, int replicas, PreparedRequest prepared) {
     long now = System.nanoTime();
     Set<Endpoint> last = suspects.at(now, prepared.isRepeatable());
-    int turn = Route.turn(firstTurn, Thread.currentThread().getId(), now);
+    int turn = Route.turn(firstTurn, Thread.currentThread().threadId(), now);
     return Route.of(preferenceList, replicas, settings.seeds(), turn, last);
   }
 

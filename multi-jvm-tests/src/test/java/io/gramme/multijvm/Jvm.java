@@ -21,7 +21,6 @@ record Jvm(String name, Process process, Path log) {
 
   private static final Path LOGGING = Path.of("src/test/resources/logback-test.xml");
   private static final long END_SECONDS = 60;
-  private static final int FIRST_RELEASE_THAT_WARNS = 24;
   private static final Path CHRT = Path.of("/usr/bin/chrt");
 
   /** The scheduling policy of the launcher, where Linux offers it (decision 0024). */
@@ -63,10 +62,8 @@ record Jvm(String name, Process process, Path log) {
     command.add("-Djava.util.concurrent.ForkJoinPool.common.parallelism=4");
     // The class path of a distribution has no logging configuration.
     command.add("-Dlogback.configurationFile=" + LOGGING.toAbsolutePath());
-    if (Runtime.version().feature() >= FIRST_RELEASE_THAT_WARNS) {
-      command.add("--sun-misc-unsafe-memory-access=allow");
-      command.add("--enable-native-access=ALL-UNNAMED");
-    }
+    command.add("--sun-misc-unsafe-memory-access=allow");
+    command.add("--enable-native-access=ALL-UNNAMED");
     command.addAll(options);
     command.add("-Dconfig.file=" + configuration.toAbsolutePath());
     command.addAll(classes.options());

@@ -295,7 +295,7 @@ final class Jvms
       context
           .getRoot()
           .getStore(Namespace.create(Jvms.class))
-          .getOrComputeIfAbsent(this, key -> (AutoCloseable) this::close);
+          .computeIfAbsent(this, key -> (AutoCloseable) this::close);
   }
 
   @Override

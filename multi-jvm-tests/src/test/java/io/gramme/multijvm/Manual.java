@@ -25,7 +25,7 @@ final class Manual implements ParameterResolver {
     return context
         .getRoot()
         .getStore(ExtensionContext.Namespace.GLOBAL)
-        .getOrComputeIfAbsent(DocumentationRun.class, absent -> begin());
+        .computeIfAbsent(DocumentationRun.class, absent -> begin());
   }
 
   /** The first field in a line of {@code query --values}. */

@@ -74,7 +74,7 @@ record NodeClasses(List<String> options, String mainClass) {
       if (distribution.isEmpty()) return List.of("-cp", System.getProperty("java.class.path"));
       String jars = jars(distribution.get());
       return archive(distribution.get())
-          .map(it -> List.of("-XX:SharedArchiveFile=" + it, "-Xlog:cds*=off", "-cp", jars))
+          .map(it -> List.of("-XX:AOTCache=" + it, "-Xlog:aot*=off", "-Xlog:cds*=off", "-cp", jars))
           .orElse(List.of("-cp", jars));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -21,7 +21,7 @@ public record ProcessLimits(long memoryBytes, int cores, long openFiles) {
 
   /**
    * The limits of this process. The launcher reports the memory, because it has sized the heap by
-   * it, and because Java 17 misses the limits of enclosing control groups.
+   * it.
    */
   static ProcessLimits ofThisProcess(ConfigReader reader) {
     OperatingSystemMXBean system =

@@ -222,13 +222,7 @@ public final class Reactor extends AbstractExecutorService {
       running.countDown();
     }
 
-    /**
-     * Interrupts twice. In JDK 17, a thread that is about to wait for sockets can miss an interrupt
-     * (JDK-8323782) and stay asleep. At the second interrupt it waits already, or it has seen the
-     * first.
-     */
     void wake() {
-      thread.interrupt();
       thread.interrupt();
       isWoken = true;
     }

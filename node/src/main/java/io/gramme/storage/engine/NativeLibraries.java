@@ -79,6 +79,7 @@ final class NativeLibraries {
         .load(directory, Path.of(System.getProperty("java.io.tmpdir")));
   }
 
+  @SuppressWarnings("restricted") // The launcher enables native access.
   private static void loadLevelDbFile(Path file) {
     // If the file does not load, LevelDB's own loader would unpack another, and leave it behind.
     System.load(file.toString());

@@ -160,7 +160,6 @@ class AccessEntriesProperties {
     node.apply(new AccessChange.AddGrant("shop", wanted, GrantScope.ANY));
   }
 
-  /** With one joined vector, the node that receives the third change last would keep more. */
   /** A member has the first version, and is absent during all other changes. */
   @Example
   void manyChangeIdsDisplaceOlderIdsButNoWriter() {
