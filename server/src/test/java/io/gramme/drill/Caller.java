@@ -11,7 +11,7 @@ import io.gramme.cluster.tls.CertificatePaths;
 import io.gramme.cluster.tls.KeyWithChain;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.URL;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -58,7 +58,7 @@ record Caller(Optional<SSLSocketFactory> sockets, String login) {
 
   HttpURLConnection open(String address, String path) throws IOException {
     String scheme = sockets.isPresent() ? "https://" : "http://";
-    var http = (HttpURLConnection) new URL(scheme + address + path).openConnection();
+    var http = (HttpURLConnection) URI.create(scheme + address + path).toURL().openConnection();
     sockets.ifPresent(it -> ((HttpsURLConnection) http).setSSLSocketFactory(it));
     if (!login.isEmpty())
       http.setRequestProperty(

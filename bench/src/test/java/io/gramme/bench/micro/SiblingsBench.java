@@ -22,7 +22,7 @@ public class SiblingsBench {
   private final Siblings same = Samples.written(1, VersionVector.EMPTY);
   private final Siblings newer = Samples.written(2, old.seen());
   private final Siblings other = Samples.written(3, VersionVector.EMPTY);
-  private final byte[] bytes = write();
+  private final byte[] bytes = ByteWriter.bytesOf(newer::writeTo);
 
   /** Equal siblings, as in most reads. */
   @Benchmark
