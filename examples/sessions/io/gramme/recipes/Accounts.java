@@ -29,11 +29,10 @@ final class Accounts {
     // The claim that exists can be that of an earlier attempt.
     if (Retry.thrice(() -> claims.putIfAbsent(email, id) || id.equals(owner(email).orElse(""))))
       return Optional.of(id);
-    return Retry.thrice(
-        () -> {
-          profiles.delete(id);
-          return Optional.empty();
-        });
+    return Retry.thrice(() -> {
+      profiles.delete(id);
+      return Optional.empty();
+    });
   }
 
   Optional<Profile> find(String email) {

@@ -27,12 +27,11 @@ final class Sessions {
 
   /** Each attempt has a new id, so a late one leaves only a session that no browser has. */
   String logIn(String user) {
-    return Retry.thrice(
-        () -> {
-          String id = UUID.randomUUID().toString();
-          sessions.put(id, new Session(user, "en"));
-          return id;
-        });
+    return Retry.thrice(() -> {
+      String id = UUID.randomUUID().toString();
+      sessions.put(id, new Session(user, "en"));
+      return id;
+    });
   }
 
   Optional<Session> view(String id) {
@@ -46,10 +45,9 @@ final class Sessions {
 
   /** No id is used again, so a second delete is harmless. */
   void logOut(String id) {
-    Retry.thrice(
-        () -> {
-          sessions.delete(id);
-          return id;
-        });
+    Retry.thrice(() -> {
+      sessions.delete(id);
+      return id;
+    });
   }
 }

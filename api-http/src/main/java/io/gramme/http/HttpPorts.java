@@ -23,10 +23,9 @@ public final class HttpPorts {
     Address address = new Address(host, port);
     Binding paused = bindings.get(address);
     return (paused == null ? listener.bind(host.text(), port) : listener.resume(paused))
-        .thenApply(
-            binding -> {
-              bindings.put(address, binding);
-              return binding;
-            });
+        .thenApply(binding -> {
+          bindings.put(address, binding);
+          return binding;
+        });
   }
 }

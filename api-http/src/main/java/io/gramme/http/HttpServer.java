@@ -76,10 +76,9 @@ public record HttpServer(
     CompletionStage<Binding> clients = bind(settings.host(), settings.port(), handler);
     if (!operators.isOpen()) return clients;
     Router forOperators = new Router(resources, audit, names(operators.host()), recipient, true);
-    return clients.thenCompose(
-        binding ->
-            bind(operators.host(), operators.port(), handler.with(forOperators))
-                .thenApply(bound -> binding));
+    return clients.thenCompose(binding ->
+        bind(operators.host(), operators.port(), handler.with(forOperators))
+            .thenApply(bound -> binding));
   }
 
   private HostNames names(Host host) {

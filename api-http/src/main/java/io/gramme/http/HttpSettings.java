@@ -146,15 +146,13 @@ public record HttpSettings(
 
   private static List<Network> networks(List<String> texts) {
     return texts.stream()
-        .map(
-            text ->
-                Network.parse(text)
-                    .orElseThrow(
-                        () ->
-                            new SettingRefusedException(
-                                "gramme.http.plain-from: '"
-                                    + text
-                                    + "' is not a network, as for example 10.1.0.0/16")))
+        .map(text ->
+            Network.parse(text)
+                .orElseThrow(() ->
+                    new SettingRefusedException(
+                        "gramme.http.plain-from: '"
+                            + text
+                            + "' is not a network, as for example 10.1.0.0/16")))
         .toList();
   }
 

@@ -53,11 +53,10 @@ final class OutgoingBody {
     system.scheduler().scheduleOnce(START_TIMEOUT, decision::expire, system.executionContext());
     return Source.fromIterator(new OutgoingBody(body, decision)::begin)
         .backpressureTimeout(timeout)
-        .watchTermination(
-            (nothing, end) -> {
-              end.whenComplete((finished, failure) -> reservation.release());
-              return nothing;
-            });
+        .watchTermination((nothing, end) -> {
+          end.whenComplete((finished, failure) -> reservation.release());
+          return nothing;
+        });
   }
 
   /**

@@ -132,11 +132,10 @@ final class RequestHandler implements Responder {
   private CompletionStage<HttpResponse> respondIfAllowed(Request request) {
     return access
         .check(request)
-        .thenCompose(
-            checked ->
-                checked.refusal().isPresent()
-                    ? rejectWhole(request, checked.refusal().get())
-                    : respondTo(checked.request()))
+        .thenCompose(checked ->
+            checked.refusal().isPresent()
+                ? rejectWhole(request, checked.refusal().get())
+                : respondTo(checked.request()))
         .exceptionally(failure -> failed(request, failure));
   }
 
@@ -144,11 +143,10 @@ final class RequestHandler implements Responder {
   private CompletionStage<HttpResponse> respondIfAllowed(Request head, RequestEntity body) {
     return access
         .check(head)
-        .thenCompose(
-            checked ->
-                checked.refusal().isPresent()
-                    ? rejectAfterBody(head, body, checked.refusal().get())
-                    : respondToStream(checked.request(), body))
+        .thenCompose(checked ->
+            checked.refusal().isPresent()
+                ? rejectAfterBody(head, body, checked.refusal().get())
+                : respondToStream(checked.request(), body))
         .exceptionally(failure -> closing(failed(head, failure)));
   }
 
@@ -172,9 +170,8 @@ final class RequestHandler implements Responder {
       Request head, Supplier<CompletionStage<HttpResponse>> request) {
     inFlight.begin();
     CompletionStage<HttpResponse> response = begun(head, request);
-    response.whenComplete(
-        (done, failure) ->
-            inFlight.end(failure != null || done.status().intValue() == Status.INTERNAL_ERROR));
+    response.whenComplete((done, failure) ->
+        inFlight.end(failure != null || done.status().intValue() == Status.INTERNAL_ERROR));
     return inFlight.isEnding() ? response.thenApply(RequestHandler::closing) : response;
   }
 
@@ -213,18 +210,17 @@ final class RequestHandler implements Responder {
             PartialBody.EMPTY,
             (body, piece) -> body.plus(piece, maxBytes, reservation),
             materializer)
-        .handle(
-            (body, failure) -> {
-              if (failure == null && body.status() == PartialBody.Status.ACCEPTED)
-                return respondTo(head.with(Blob.wrap(body.bytes().toArrayUnsafe())), reservation);
-              reservation.release();
-              if (failure != null)
-                return done(closing(responses.small(unreadable(head, failure).adaptedTo(head))));
-              boolean isTooLarge = body.status() == PartialBody.Status.TOO_LARGE;
-              return done(
-                  responses.small(
-                      (isTooLarge ? tooLarge(head) : overloaded(reservation)).adaptedTo(head)));
-            })
+        .handle((body, failure) -> {
+          if (failure == null && body.status() == PartialBody.Status.ACCEPTED)
+            return respondTo(head.with(Blob.wrap(body.bytes().toArrayUnsafe())), reservation);
+          reservation.release();
+          if (failure != null)
+            return done(closing(responses.small(unreadable(head, failure).adaptedTo(head))));
+          boolean isTooLarge = body.status() == PartialBody.Status.TOO_LARGE;
+          return done(
+              responses.small(
+                  (isTooLarge ? tooLarge(head) : overloaded(reservation)).adaptedTo(head)));
+        })
         .thenCompose(Function.identity());
   }
 
@@ -319,23 +315,21 @@ final class RequestHandler implements Responder {
       Request request, DeferredResponse.Later<T> deferred) {
     return deferred
         .stage()
-        .handle(
-            (outcome, failure) -> {
-              if (failure != null) return failed(request, failure);
-              try {
-                return responses.response(request, deferred.then().apply(outcome));
-              } catch (RuntimeException unexpected) {
-                return failed(request, unexpected);
-              }
-            });
+        .handle((outcome, failure) -> {
+          if (failure != null) return failed(request, failure);
+          try {
+            return responses.response(request, deferred.then().apply(outcome));
+          } catch (RuntimeException unexpected) {
+            return failed(request, unexpected);
+          }
+        });
   }
 
   private CompletionStage<HttpResponse> laterAny(Request request, DeferredResponse.LaterAny later) {
     return later
         .stage()
-        .handle(
-            (deferred, failure) ->
-                failure == null ? complete(request, deferred) : done(failed(request, failure)))
+        .handle((deferred, failure) ->
+            failure == null ? complete(request, deferred) : done(failed(request, failure)))
         .thenCompose(Function.identity());
   }
 

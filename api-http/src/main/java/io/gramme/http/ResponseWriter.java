@@ -152,15 +152,13 @@ record ResponseWriter(
                     : source
                         .next()
                         .thenApply(chunk -> Optional.of(chunk(source, chunk, reservation))))
-        .watchTermination(
-            (nothing, end) -> {
-              end.whenComplete(
-                  (done, failure) -> {
-                    reservation.release();
-                    source.end();
-                  });
-              return nothing;
-            });
+        .watchTermination((nothing, end) -> {
+          end.whenComplete((done, failure) -> {
+            reservation.release();
+            source.end();
+          });
+          return nothing;
+        });
   }
 
   /**

@@ -41,19 +41,17 @@ public final class TestCertificates {
   private static final class Shared {
     static final TestCertificates INSTANCE =
         create(
-            checked(
-                () ->
-                    Files.createTempDirectory(Path.of("target").toAbsolutePath(), "certificates")));
+            checked(() ->
+                Files.createTempDirectory(Path.of("target").toAbsolutePath(), "certificates")));
   }
 
   /** Creates another CA. */
   public static TestCertificates create(Path folder) {
     CertificateAuthority authority = new CertificateAuthority(folder);
-    return checked(
-        () -> {
-          authority.create(DAYS);
-          return new TestCertificates(authority);
-        });
+    return checked(() -> {
+      authority.create(DAYS);
+      return new TestCertificates(authority);
+    });
   }
 
   /** The setting for the folder of the certificate of a node. */

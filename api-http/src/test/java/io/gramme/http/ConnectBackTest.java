@@ -27,14 +27,13 @@ class ConnectBackTest {
   private static ServerSocket sending(String text) throws IOException {
     ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
     Thread thread =
-        new Thread(
-            () -> {
-              try (Socket client = socket.accept()) {
-                client.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
-              } catch (IOException e) {
-                // The test has ended.
-              }
-            });
+        new Thread(() -> {
+          try (Socket client = socket.accept()) {
+            client.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
+          } catch (IOException e) {
+            // The test has ended.
+          }
+        });
     thread.setDaemon(true);
     thread.start();
     return socket;

@@ -44,11 +44,10 @@ class HealthCheckTest {
       server
           .system
           .executionContext()
-          .execute(
-              () -> {
-                blocked.countDown();
-                Uninterruptibles.awaitUninterruptibly(released);
-              });
+          .execute(() -> {
+            blocked.countDown();
+            Uninterruptibles.awaitUninterruptibly(released);
+          });
     blocked.await();
   }
 

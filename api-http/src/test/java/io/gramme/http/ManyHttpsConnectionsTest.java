@@ -70,10 +70,9 @@ class ManyHttpsConnectionsTest {
     ExecutorService others = Executors.newFixedThreadPool(CLIENTS);
     try {
       for (int i = 0; i < CLIENTS; i++)
-        others.execute(
-            () -> {
-              while (!isEnding.get()) server.connect(client).close();
-            });
+        others.execute(() -> {
+          while (!isEnding.get()) server.connect(client).close();
+        });
       for (int i = 0; i < CLIENTS; i++) isHealthy();
     } finally {
       isEnding.set(true);

@@ -41,55 +41,52 @@ class OpenApiTest {
   void describesExactlyTheMethodsOfEachPath() {
     paths
         .properties()
-        .forEach(
-            path -> {
-              for (String method : METHODS) {
-                boolean isDescribed = path.getValue().has(method.toLowerCase(Locale.ROOT));
-                int status =
-                    server
-                        .send(
-                            method
-                                + " "
-                                + path.getKey()
-                                + " HTTP/1.1\nContent-Type: application/json\n\n{}")
-                        .status();
-                String request = method + " " + path.getKey() + ": " + status;
-                if (isDescribed) {
-                  assertThat(status).as(request).isNotIn(404, 405, 501);
-                  assertThat(
-                          path.getValue().path(method.toLowerCase(Locale.ROOT)).path("responses"))
-                      .as(request)
-                      .anyMatch(response -> response.has("description"));
-                  assertThat(
-                          path.getValue()
-                              .path(method.toLowerCase(Locale.ROOT))
-                              .path("responses")
-                              .has(String.valueOf(status)))
-                      .as(request)
-                      .isTrue();
-                } else {
-                  assertThat(status).as(request).isEqualTo(405);
-                }
-              }
-            });
+        .forEach(path -> {
+          for (String method : METHODS) {
+            boolean isDescribed = path.getValue().has(method.toLowerCase(Locale.ROOT));
+            int status =
+                server
+                    .send(
+                        method
+                            + " "
+                            + path.getKey()
+                            + " HTTP/1.1\nContent-Type: application/json\n\n{}")
+                    .status();
+            String request = method + " " + path.getKey() + ": " + status;
+            if (isDescribed) {
+              assertThat(status).as(request).isNotIn(404, 405, 501);
+              assertThat(path.getValue().path(method.toLowerCase(Locale.ROOT)).path("responses"))
+                  .as(request)
+                  .anyMatch(response -> response.has("description"));
+              assertThat(
+                      path.getValue()
+                          .path(method.toLowerCase(Locale.ROOT))
+                          .path("responses")
+                          .has(String.valueOf(status)))
+                  .as(request)
+                  .isTrue();
+            } else {
+              assertThat(status).as(request).isEqualTo(405);
+            }
+          }
+        });
   }
 
   @Test
   void returnsTheDescribedMethodsForOptions() {
     paths
         .properties()
-        .forEach(
-            path -> {
-              RawResponse response = server.send("OPTIONS " + path.getKey() + " HTTP/1.1");
-              SortedSet<String> described = new TreeSet<>();
-              path.getValue()
-                  .fieldNames()
-                  .forEachRemaining(name -> described.add(name.toUpperCase(Locale.ROOT)));
-              if (described.contains("GET")) described.add("HEAD");
-              assertThat(response.status()).as(path.getKey()).isEqualTo(204);
-              assertThat(response.header("Allow").split(", "))
-                  .as(path.getKey())
-                  .containsExactlyInAnyOrderElementsOf(described);
-            });
+        .forEach(path -> {
+          RawResponse response = server.send("OPTIONS " + path.getKey() + " HTTP/1.1");
+          SortedSet<String> described = new TreeSet<>();
+          path.getValue()
+              .fieldNames()
+              .forEachRemaining(name -> described.add(name.toUpperCase(Locale.ROOT)));
+          if (described.contains("GET")) described.add("HEAD");
+          assertThat(response.status()).as(path.getKey()).isEqualTo(204);
+          assertThat(response.header("Allow").split(", "))
+              .as(path.getKey())
+              .containsExactlyInAnyOrderElementsOf(described);
+        });
   }
 }

@@ -204,13 +204,10 @@ class PermissionsOfRoutesTest {
   private static Stream<Case> cases(Map<String, String> table, GrantScope on) {
     return new TreeMap<>(table)
         .entrySet().stream()
-            .flatMap(
-                row ->
-                    METHODS.stream()
-                        .map(
-                            method ->
-                                new Case(
-                                    method, row.getKey(), needed(row.getValue(), method), on)));
+            .flatMap(row ->
+                METHODS.stream()
+                    .map(method ->
+                        new Case(method, row.getKey(), needed(row.getValue(), method), on)));
   }
 
   private static void forEach(Consumer<Case> test) {
@@ -249,62 +246,54 @@ class PermissionsOfRoutesTest {
 
   @Test
   void returns426OverHttpExceptForHealthChecks() {
-    forEach(
-        each ->
-            assertThat(
-                    status(Senders.request(each.method(), each.path(), false, "", Senders.as("x"))))
-                .as(each.toString())
-                .isEqualTo(each.needed().equals(OPEN) ? 200 : 426));
+    forEach(each ->
+        assertThat(status(Senders.request(each.method(), each.path(), false, "", Senders.as("x"))))
+            .as(each.toString())
+            .isEqualTo(each.needed().equals(OPEN) ? 200 : 426));
   }
 
   @Test
   void returns401WithoutCredentials() {
-    forEach(
-        each ->
-            assertThat(status(Senders.request(each.method(), each.path())))
-                .as(each.toString())
-                .isEqualTo(each.needed().equals(OPEN) ? 200 : 401));
+    forEach(each ->
+        assertThat(status(Senders.request(each.method(), each.path())))
+            .as(each.toString())
+            .isEqualTo(each.needed().equals(OPEN) ? 200 : 401));
   }
 
   @Test
   void returns403WithAllPermissionsExceptTheNeededOne() {
-    forEach(
-        each -> {
-          for (Permission needed : permissions(each.needed())) {
-            access.add("most", GrantScope.ANY, EnumSet.complementOf(EnumSet.of(needed)));
-            assertThat(status(each.method(), each.path(), "most"))
-                .as(each.toString())
-                .isEqualTo(403);
-          }
-        });
+    forEach(each -> {
+      for (Permission needed : permissions(each.needed())) {
+        access.add("most", GrantScope.ANY, EnumSet.complementOf(EnumSet.of(needed)));
+        assertThat(status(each.method(), each.path(), "most")).as(each.toString()).isEqualTo(403);
+      }
+    });
   }
 
   @Test
   void returns403ForPermissionsOnAnotherBucket() {
     access.add("other", GrantScope.parse("default/b2").orElseThrow(), Set.of(Permission.values()));
     Stream.concat(cases(DATA, BUCKET), cases(TYPES, TYPE))
-        .forEach(
-            each ->
-                assertThat(status(each.method(), each.path(), "other"))
-                    .as(each.toString())
-                    .isEqualTo(403));
+        .forEach(each ->
+            assertThat(status(each.method(), each.path(), "other"))
+                .as(each.toString())
+                .isEqualTo(403));
   }
 
   @Test
   void allowsTheRequestWithTheNeededPermissionOnly() {
-    forEach(
-        each -> {
-          Set<Permission> needed = permissions(each.needed());
-          access.add("least", each.on(), needed);
-          boolean isForNodes = List.of(NODE, OPERATOR).contains(each.needed());
-          if (isForNodes) access.add("least", GrantScope.ANY, Set.of(Permission.values()));
-          assertThat(status(each.method(), each.path(), "least"))
-              .as(each.toString())
-              .isEqualTo(isForNodes ? 403 : 200);
-          if (each.path().startsWith("/internal/") || isForNodes)
-            assertThat(status(Senders.request(each.method(), each.path(), true, "gramme:node:ann")))
-                .as(each.toString())
-                .isEqualTo(200);
-        });
+    forEach(each -> {
+      Set<Permission> needed = permissions(each.needed());
+      access.add("least", each.on(), needed);
+      boolean isForNodes = List.of(NODE, OPERATOR).contains(each.needed());
+      if (isForNodes) access.add("least", GrantScope.ANY, Set.of(Permission.values()));
+      assertThat(status(each.method(), each.path(), "least"))
+          .as(each.toString())
+          .isEqualTo(isForNodes ? 403 : 200);
+      if (each.path().startsWith("/internal/") || isForNodes)
+        assertThat(status(Senders.request(each.method(), each.path(), true, "gramme:node:ann")))
+            .as(each.toString())
+            .isEqualTo(200);
+    });
   }
 }

@@ -54,15 +54,14 @@ public final class RawConnection implements AutoCloseable {
   }
 
   static RawConnection encrypted(int port, SSLContext client, String version) {
-    return new RawConnection(
-        () -> {
-          SSLSocket socket =
-              (SSLSocket)
-                  client.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port);
-          socket.setEnabledProtocols(new String[] {version});
-          socket.startHandshake();
-          return socket;
-        });
+    return new RawConnection(() -> {
+      SSLSocket socket =
+          (SSLSocket)
+              client.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port);
+      socket.setEnabledProtocols(new String[] {version});
+      socket.startHandshake();
+      return socket;
+    });
   }
 
   /**

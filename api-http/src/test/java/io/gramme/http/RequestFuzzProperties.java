@@ -104,12 +104,9 @@ class RequestFuzzProperties {
     Arbitrary<List<String>> headers = headers().list().ofMaxSize(6);
     Arbitrary<String> body = Arbitraries.strings().ascii().ofMaxLength(200);
     return Combinators.combine(line, headers, body, Arbitraries.of(true, false))
-        .as(
-            (first, lines, text, hasBody) ->
-                lines.stream()
-                        .map(header -> "\n" + header)
-                        .collect(Collectors.joining("", first, ""))
-                    + (hasBody ? "\n\n" + text : ""));
+        .as((first, lines, text, hasBody) ->
+            lines.stream().map(header -> "\n" + header).collect(Collectors.joining("", first, ""))
+                + (hasBody ? "\n\n" + text : ""));
   }
 
   private static Arbitrary<String> methods() {

@@ -49,11 +49,11 @@ class SiblingsTest {
       delimiter = '|',
       textBlock =
           """
-      application/json, */*;q=0.1                    | application/json | application/json
-      application/json, text/plain, */*              | text/plain       | multipart/mixed
-      multipart/mixed, application/json, */*;q=0.5   | multipart/mixed  | multipart/mixed
-      multipart/mixed, application/json;q=0.7, */*;q=0.5 | multipart/mixed | multipart/mixed
-      """)
+          application/json, */*;q=0.1                    | application/json | application/json
+          application/json, text/plain, */*              | text/plain       | multipart/mixed
+          multipart/mixed, application/json, */*;q=0.5   | multipart/mixed  | multipart/mixed
+          multipart/mixed, application/json;q=0.7, */*;q=0.5 | multipart/mixed | multipart/mixed
+          """)
   void returnsJsonOnlyToClientThatPrefersIt(String accept, String ofRead, String ofWrite) {
     String key = "prefers" + accept.length();
     twoSiblings(key);
@@ -108,20 +108,18 @@ class SiblingsTest {
     assertThat(parts[0]).isEmpty();
     assertThat(parts[3]).isEqualTo("--\r\n");
     assertThat(List.of(parts[1], parts[2]))
-        .anySatisfy(
-            part ->
-                assertThat(part)
-                    .matches(
-                        "\r\nContent-Type: text/plain\r\nLink: </buckets/cart>; rel=\"up\"\r\n"
-                            + "Etag: [0-9A-Za-z]+\r\nLast-Modified: .* GMT\r\n\r\nB"))
-        .anySatisfy(
-            part ->
-                assertThat(part)
-                    .matches(
-                        "\r\nContent-Type: application/json\r\n"
-                            + "Link: </buckets/cart>; rel=\"up\"\r\n"
-                            + "Etag: [0-9A-Za-z]+\r\nLast-Modified: .* GMT\r\n"
-                            + "X-Riak-Meta-Who: c\r\n\r\n\\{\"C\":1\\}"));
+        .anySatisfy(part ->
+            assertThat(part)
+                .matches(
+                    "\r\nContent-Type: text/plain\r\nLink: </buckets/cart>; rel=\"up\"\r\n"
+                        + "Etag: [0-9A-Za-z]+\r\nLast-Modified: .* GMT\r\n\r\nB"))
+        .anySatisfy(part ->
+            assertThat(part)
+                .matches(
+                    "\r\nContent-Type: application/json\r\n"
+                        + "Link: </buckets/cart>; rel=\"up\"\r\n"
+                        + "Etag: [0-9A-Za-z]+\r\nLast-Modified: .* GMT\r\n"
+                        + "X-Riak-Meta-Who: c\r\n\r\n\\{\"C\":1\\}"));
   }
 
   @ParameterizedTest
@@ -158,13 +156,12 @@ class SiblingsTest {
     twoSiblings("one");
     List<String> bodies =
         tags(get("one")).stream()
-            .map(
-                tag -> {
-                  RawResponse response = get("one?vtag=" + tag);
-                  assertThat(response.status()).isEqualTo(200);
-                  assertThat(response.header("ETag")).isEqualTo('"' + tag + '"');
-                  return response.body();
-                })
+            .map(tag -> {
+              RawResponse response = get("one?vtag=" + tag);
+              assertThat(response.status()).isEqualTo(200);
+              assertThat(response.header("ETag")).isEqualTo('"' + tag + '"');
+              return response.body();
+            })
             .toList();
     assertThat(bodies).containsExactlyInAnyOrder("B", "{\"C\":1}");
     assertThat(get("one?vtag=nosuch").status()).isEqualTo(404);

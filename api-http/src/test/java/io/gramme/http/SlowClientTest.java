@@ -86,11 +86,10 @@ class SlowClientTest {
     Awaitility.await()
         .pollInSameThread()
         .atMost(Duration.ofSeconds(30))
-        .until(
-            () -> {
-              client.run();
-              return !recorded(server, operation).isEmpty();
-            });
+        .until(() -> {
+          client.run();
+          return !recorded(server, operation).isEmpty();
+        });
     assertThat(recorded(server, operation).get(0).waits(new Delays().causes()))
         .containsOnlyKeys(Wait.SOCKET);
   }

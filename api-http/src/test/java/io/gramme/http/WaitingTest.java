@@ -181,13 +181,12 @@ class WaitingTest {
             new Feeds.Gone(Feeds.Gone.Cause.TRIMMED, "too old"), 410,
             new Feeds.Refused(new Refusal.TimedOut()), 503,
             new Feeds.Unreadable(Blob.utf8("k"), new Refusal.WrongDataType()), 503);
-    statuses.forEach(
-        (outcome, status) -> {
-          SERVER.feeds = request -> page(List.of(), 1);
-          RawConnection connection = waiting(SERVER, PAGE);
-          SERVER.feeds = request -> CompletableFuture.completedStage(outcome);
-          assertThat(connection.read(false).status()).as("%s", outcome).isEqualTo(status);
-        });
+    statuses.forEach((outcome, status) -> {
+      SERVER.feeds = request -> page(List.of(), 1);
+      RawConnection connection = waiting(SERVER, PAGE);
+      SERVER.feeds = request -> CompletableFuture.completedStage(outcome);
+      assertThat(connection.read(false).status()).as("%s", outcome).isEqualTo(status);
+    });
   }
 
   @Test

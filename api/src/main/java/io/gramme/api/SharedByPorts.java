@@ -104,15 +104,14 @@ public record SharedByPorts(
     admin.failedRequests().include(Cause.OVERLOAD, memory.connections()::displaced);
     admin.failedRequests().include(Cause.OVERLOAD, waiting::rejected);
     admin.failedRequests().include(Cause.INTERNAL, inFlight::internalErrors);
-    metrics.add(
-        () ->
-            List.of(
-                MetricSample.of(Metric.HTTP_REQUESTS_IN_FLIGHT, inFlight.count()),
-                MetricSample.of(Metric.HTTP_REQUESTS_WAITING, waiting.count()),
-                MetricSample.of(Metric.HTTP_BODIES_IN_FLIGHT_BYTES, memory.taken()),
-                MetricSample.of(Metric.HTTP_BODIES_REFUSED, memory.rejected()),
-                MetricSample.of(Metric.HTTP_INTERNAL_ERRORS, inFlight.internalErrors()),
-                MetricSample.of(Metric.READY, admin.readiness().isReady() ? 1 : 0)));
+    metrics.add(() ->
+        List.of(
+            MetricSample.of(Metric.HTTP_REQUESTS_IN_FLIGHT, inFlight.count()),
+            MetricSample.of(Metric.HTTP_REQUESTS_WAITING, waiting.count()),
+            MetricSample.of(Metric.HTTP_BODIES_IN_FLIGHT_BYTES, memory.taken()),
+            MetricSample.of(Metric.HTTP_BODIES_REFUSED, memory.rejected()),
+            MetricSample.of(Metric.HTTP_INTERNAL_ERRORS, inFlight.internalErrors()),
+            MetricSample.of(Metric.READY, admin.readiness().isReady() ? 1 : 0)));
   }
 
   /** Ends the waiting requests before the ports wait for their requests in flight. */

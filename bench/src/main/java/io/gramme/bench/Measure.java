@@ -56,11 +56,10 @@ public final class Measure {
     return new CommandLine(COMMANDS.get(name).get())
         .setOverwrittenOptionsAllowed(true)
         .setCaseInsensitiveEnumValuesAllowed(true)
-        .setExecutionExceptionHandler(
-            (failure, command, parsed) -> {
-              if (!(failure instanceof CannotStartException)) throw failure;
-              command.getErr().println(failure.getMessage());
-              return CommandLine.ExitCode.USAGE;
-            });
+        .setExecutionExceptionHandler((failure, command, parsed) -> {
+          if (!(failure instanceof CannotStartException)) throw failure;
+          command.getErr().println(failure.getMessage());
+          return CommandLine.ExitCode.USAGE;
+        });
   }
 }

@@ -105,11 +105,10 @@ class LoadOrdersTest {
 
   @Test
   void reportsSiblingsThatStayAfterMerge() {
-    store.altering(
-        (path, value) -> {
-          if (path.equals(CART)) store.plant(path, Cart.EMPTY.json());
-          return value;
-        });
+    store.altering((path, value) -> {
+      if (path.equals(CART)) store.plant(path, Cart.EMPTY.json());
+      return value;
+    });
     assertThat(load()).isEqualTo(1);
     assertThat(output.toString()).contains("expected one version");
   }

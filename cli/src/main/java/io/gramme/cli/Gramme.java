@@ -179,29 +179,26 @@ public record Gramme(
             "Exit codes: 0 done, 1 refused or not found, 2 usage error, 3 no answer from a node, 4 nothing changed: try again.");
     addShared(top);
     // All commands inherit these.
-    ConnectionOptions.ALL.forEach(
-        each ->
-            top.addOption(
-                option(each).toBuilder().scopeType(CommandLine.ScopeType.INHERIT).build()));
+    ConnectionOptions.ALL.forEach(each ->
+        top.addOption(option(each).toBuilder().scopeType(CommandLine.ScopeType.INHERIT).build()));
     CommandLine line = new CommandLine(top);
     for (Action action : actions) line.addSubcommand(action.name(), spec(action));
     // An argument @FILE is a value in a file. The parser would read more arguments from the file.
     line.setExpandAtFiles(false);
     line.setExecutionStrategy(this::execute);
     CommandLine.IParameterExceptionHandler defaultHandler = line.getParameterExceptionHandler();
-    line.setParameterExceptionHandler(
-        (e, arguments) -> {
-          Optional<String> advice = MistakenCommands.advice(e);
-          advice.ifPresent(
-              text -> e.getCommandLine().getErr().printf("%s%n%s%n", e.getMessage(), text));
-          int code =
-              advice.isPresent()
-                  ? NodeResponse.Exit.USAGE.code()
-                  : defaultHandler.handleParseException(e, arguments);
-          if (List.of(arguments).contains(Program.JSON))
-            console(e.getCommandLine()).document(NodeResponse.failed(illegal(e)).document());
-          return code;
-        });
+    line.setParameterExceptionHandler((e, arguments) -> {
+      Optional<String> advice = MistakenCommands.advice(e);
+      advice.ifPresent(
+          text -> e.getCommandLine().getErr().printf("%s%n%s%n", e.getMessage(), text));
+      int code =
+          advice.isPresent()
+              ? NodeResponse.Exit.USAGE.code()
+              : defaultHandler.handleParseException(e, arguments);
+      if (List.of(arguments).contains(Program.JSON))
+        console(e.getCommandLine()).document(NodeResponse.failed(illegal(e)).document());
+      return code;
+    });
     return line;
   }
 

@@ -50,10 +50,8 @@ record ManualPage(String overview, Map<String, String> commands) {
     program
         .commandLine()
         .getSubcommands()
-        .forEach(
-            (name, each) ->
-                commands.put(
-                    each.getCommandName(), each.getUsageMessage(CommandLine.Help.Ansi.OFF)));
+        .forEach((name, each) ->
+            commands.put(each.getCommandName(), each.getUsageMessage(CommandLine.Help.Ansi.OFF)));
     // The launcher runs these itself, or passes them on with other options.
     for (String name : List.of("start", "run", "stop", "status", "doctor", "prepare"))
       commands.put(name, helpOf(name, parts));
@@ -78,11 +76,10 @@ record ManualPage(String overview, Map<String, String> commands) {
     lines.add(".SH DESCRIPTION");
     addVerbatim(lines, overview);
     lines.add(".SH COMMANDS");
-    commands.forEach(
-        (name, help) -> {
-          lines.add(".SS " + escaped(name));
-          addVerbatim(lines, help);
-        });
+    commands.forEach((name, help) -> {
+      lines.add(".SS " + escaped(name));
+      addVerbatim(lines, help);
+    });
     return String.join("\n", lines) + "\n";
   }
 

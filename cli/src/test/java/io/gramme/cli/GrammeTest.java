@@ -203,18 +203,16 @@ class GrammeTest {
     CommandLine line = new Gramme(nodes, "h1:8098").commandLine();
     line.getSubcommands()
         .values()
-        .forEach(
-            command -> {
-              String name = command.getCommandName();
-              String[] footer = command.getCommandSpec().usageMessage().footer();
-              assertThat(footer).hasSizeGreaterThan(1);
-              for (int i = 1; i < footer.length; i++) {
-                assertThat(footer[i]).startsWith(START).contains(name);
-                String[] arguments = footer[i].substring(START.length()).split(" > ")[0].split(" ");
-                assertThat(line.parseArgs(arguments).subcommand().commandSpec().name())
-                    .isEqualTo(name);
-              }
-            });
+        .forEach(command -> {
+          String name = command.getCommandName();
+          String[] footer = command.getCommandSpec().usageMessage().footer();
+          assertThat(footer).hasSizeGreaterThan(1);
+          for (int i = 1; i < footer.length; i++) {
+            assertThat(footer[i]).startsWith(START).contains(name);
+            String[] arguments = footer[i].substring(START.length()).split(" > ")[0].split(" ");
+            assertThat(line.parseArgs(arguments).subcommand().commandSpec().name()).isEqualTo(name);
+          }
+        });
   }
 
   @Test

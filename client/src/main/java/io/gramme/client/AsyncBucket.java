@@ -90,11 +90,10 @@ public final class AsyncBucket<T> {
 
   /** Like {@link Bucket#delete(Name, Context)}. */
   public CompletableFuture<Void> delete(Name key, Context seen) {
-    return runner.later(
-        () -> {
-          operations.delete(key, seen);
-          return null;
-        });
+    return runner.later(() -> {
+      operations.delete(key, seen);
+      return null;
+    });
   }
 
   /** Like {@link Bucket#deleteIfUnchanged(Name, Found)}. */
@@ -173,12 +172,11 @@ public final class AsyncBucket<T> {
   private <R> CompletableFuture<Void> forEach(Stream<R> results, Consumer<? super R> consumer) {
     AtomicBoolean isEnded = new AtomicBoolean();
     CompletableFuture<Void> all =
-        runner.later(
-            () -> {
-              Iterator<R> matches = results.iterator();
-              while (!isEnded.get() && matches.hasNext()) consumer.accept(matches.next());
-              return null;
-            });
+        runner.later(() -> {
+          Iterator<R> matches = results.iterator();
+          while (!isEnded.get() && matches.hasNext()) consumer.accept(matches.next());
+          return null;
+        });
     all.whenComplete((none, failure) -> isEnded.set(true));
     return all;
   }

@@ -68,10 +68,9 @@ record BatchedWrite(Name key, PreparedRequest single) {
   /** The response that a result stands for. */
   static Response response(JsonNode result, boolean isRepeated) {
     HeaderGroup head = new HeaderGroup();
-    HEADERS.forEach(
-        (field, name) -> {
-          if (result.has(field)) head.addHeader(new BasicHeader(name, result.get(field).asText()));
-        });
+    HEADERS.forEach((field, name) -> {
+      if (result.has(field)) head.addHeader(new BasicHeader(name, result.get(field).asText()));
+    });
     int status = result.path("status").asInt();
     // A missing key is no error in a batch, so its result has no reason.
     if (status == HttpStatus.SC_NOT_FOUND)

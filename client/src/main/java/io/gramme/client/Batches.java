@@ -52,11 +52,10 @@ record Batches<T>(
   /** Encodes all values, so that an invalid one sends nothing. */
   List<BatchedWrite> puts(Map<Name, T> values, Map<Name, Found<T>> reads) {
     List<BatchedWrite> writes = new ArrayList<>();
-    values.forEach(
-        (key, value) -> {
-          Context seen = contextOf(key, reads);
-          writes.add(new BatchedWrite(key, bucket.putting(key, bucket.encoded(value, seen), seen)));
-        });
+    values.forEach((key, value) -> {
+      Context seen = contextOf(key, reads);
+      writes.add(new BatchedWrite(key, bucket.putting(key, bucket.encoded(value, seen), seen)));
+    });
     return writes;
   }
 

@@ -222,11 +222,10 @@ public final class Bucket<T> {
    * @throws ConflictException if the type is consistent, and the key has changed since that read
    */
   public void delete(Name key, Context seen) {
-    runner.now(
-        () -> {
-          operations.delete(key, seen);
-          return null;
-        });
+    runner.now(() -> {
+      operations.delete(key, seen);
+      return null;
+    });
   }
 
   /** {@link #delete(Name, Context)} with a text key. */
@@ -541,9 +540,8 @@ public final class Bucket<T> {
    * meanwhile, and needs the permission {@code get} too.
    */
   public Stream<ValueMatch<T>> queryValues(Query query) {
-    return MatchSequence.of(
-        (max, from) ->
-            runner.now(() -> operations.listings().values(operations, query, max, from)));
+    return MatchSequence.of((max, from) ->
+        runner.now(() -> operations.listings().values(operations, query, max, from)));
   }
 
   /**

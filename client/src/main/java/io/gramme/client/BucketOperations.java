@@ -388,9 +388,8 @@ final class BucketOperations<T> {
   static String query(SortedMap<String, String> parameters) {
     if (parameters.isEmpty()) return "";
     StringBuilder query = new StringBuilder();
-    parameters.forEach(
-        (name, value) ->
-            query.append(query.length() == 0 ? '?' : '&').append(name).append('=').append(value));
+    parameters.forEach((name, value) ->
+        query.append(query.length() == 0 ? '?' : '&').append(name).append('=').append(value));
     return query.toString();
   }
 }

@@ -104,11 +104,8 @@ record DataTypeOperations(
   }
 
   private Response send(PreparedRequest request) {
-    return runner.now(
-        () ->
-            hasTokens
-                ? requests.sendWithTokens(location, request)
-                : requests.send(location, request));
+    return runner.now(() ->
+        hasTokens ? requests.sendWithTokens(location, request) : requests.send(location, request));
   }
 
   private String path() {

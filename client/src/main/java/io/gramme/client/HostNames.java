@@ -61,16 +61,15 @@ final class HostNames {
     CompletableFuture<InetAddress[]> result = new CompletableFuture<>();
     CompletableFuture<InetAddress[]> other = running.putIfAbsent(host, result);
     if (other != null) return other;
-    threads.execute(
-        () -> {
-          try {
-            result.complete(lookup.addresses(host));
-          } catch (UnknownHostException | RuntimeException e) {
-            result.completeExceptionally(e);
-          } finally {
-            running.remove(host);
-          }
-        });
+    threads.execute(() -> {
+      try {
+        result.complete(lookup.addresses(host));
+      } catch (UnknownHostException | RuntimeException e) {
+        result.completeExceptionally(e);
+      } finally {
+        running.remove(host);
+      }
+    });
     return result;
   }
 }

@@ -30,10 +30,9 @@ record Indexing<T>(Map<String, Function<? super T, ? extends Collection<Term>>> 
     if (functions.isEmpty()) return seen.entries();
     List<IndexEntry> entries = new ArrayList<>(seen.entries());
     entries.removeIf(entry -> functions.containsKey(entry.index()));
-    functions.forEach(
-        (index, terms) -> {
-          for (Term term : terms.apply(value)) entries.add(new IndexEntry(index, term));
-        });
+    functions.forEach((index, terms) -> {
+      for (Term term : terms.apply(value)) entries.add(new IndexEntry(index, term));
+    });
     return entries;
   }
 }

@@ -80,11 +80,10 @@ record KeptHeaders(Codec<?> codec, Options options) {
     if (read.status() != HttpStatus.SC_MULTIPLE_CHOICES) return List.of();
     return Multipart.parse(read.header(CONTENT_TYPE).orElse(""), read.body()).parts().stream()
         .filter(part -> !part.isDeleted())
-        .map(
-            part ->
-                part.headers().entrySet().stream()
-                    .<Header>map(it -> new BasicHeader(it.getKey(), it.getValue()))
-                    .toList())
+        .map(part ->
+            part.headers().entrySet().stream()
+                .<Header>map(it -> new BasicHeader(it.getKey(), it.getValue()))
+                .toList())
         .toList();
   }
 }

@@ -34,11 +34,10 @@ final class MatchSequence<R> implements Spliterator<R> {
   }
 
   static Stream<Match> stream(Pages pages) {
-    return of(
-        (max, from) -> {
-          MatchPage page = pages.read(max, from);
-          return new Page<>(page.matches(), page.continuation());
-        });
+    return of((max, from) -> {
+      MatchPage page = pages.read(max, from);
+      return new Page<>(page.matches(), page.continuation());
+    });
   }
 
   static <R> Stream<R> of(BiFunction<Integer, String, Page<R>> pages) {

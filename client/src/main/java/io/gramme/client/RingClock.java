@@ -31,11 +31,10 @@ final class RingClock {
   }
 
   static RingClock ofMachine() {
-    return new RingClock(
-        () -> {
-          Instant now = Instant.now();
-          return now.getEpochSecond() * SECOND + now.getNano() / 1_000;
-        });
+    return new RingClock(() -> {
+      Instant now = Instant.now();
+      return now.getEpochSecond() * SECOND + now.getNano() / 1_000;
+    });
   }
 
   /** The time for a write, later than that of the write before. */

@@ -72,11 +72,10 @@ class BatchesTest {
     node.answering(results(TEA, TEA, TEA));
     Map<String, Found<String>> reads = bucket.getAll(values.keySet());
     List<String> identities = new CopyOnWriteArrayList<>();
-    node.answering(
-        asked -> {
-          identities.add(node.headers.getFirst("X-Gramme-Write"));
-          return asked.method().equals("POST") ? results(STORED, UNKNOWN, STORED) : FakeNode.DONE;
-        });
+    node.answering(asked -> {
+      identities.add(node.headers.getFirst("X-Gramme-Write"));
+      return asked.method().equals("POST") ? results(STORED, UNKNOWN, STORED) : FakeNode.DONE;
+    });
 
     bucket.putAll(values, reads);
 
@@ -125,9 +124,8 @@ class BatchesTest {
             e -> {
               assertThat(e.failures().keySet()).map(Name::text).containsExactly(keys);
               assertThat(e.failures().values())
-                  .allMatch(
-                      it ->
-                          it instanceof UnavailableException failure && failure.mayHaveSucceeded());
+                  .allMatch(it ->
+                      it instanceof UnavailableException failure && failure.mayHaveSucceeded());
             });
   }
 }

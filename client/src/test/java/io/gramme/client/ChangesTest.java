@@ -69,7 +69,8 @@ class ChangesTest {
 
   private static String change(String key, String encoding, String value) {
     return """
-        {"key":"%s","deleted":false,"siblings":[{"value_encoding":"%s","value":%s}]}"""
+    {"key":"%s","deleted":false,"siblings":[{"value_encoding":"%s","value":%s}]}\
+    """
         .formatted(key, encoding, value);
   }
 
@@ -209,11 +210,10 @@ class ChangesTest {
     CompletableFuture<Answer> never = new CompletableFuture<>();
     ann.answering(any -> never.join());
     Thread thread =
-        new Thread(
-            () -> {
-              notes.follow("c", recorder);
-              recorder.calls.add("interrupted " + Thread.interrupted());
-            });
+        new Thread(() -> {
+          notes.follow("c", recorder);
+          recorder.calls.add("interrupted " + Thread.interrupted());
+        });
     thread.start();
     Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> !ann.asked.isEmpty());
     thread.interrupt();

@@ -204,10 +204,9 @@ class ClientDrivenTest {
       seed.setRing(ring(1, 1, ann));
 
       await()
-          .until(
-              () ->
-                  client.bucket("notes", Codec.text()).get("k").value().isEmpty()
-                      && !ann.asked.isEmpty());
+          .until(() ->
+              client.bucket("notes", Codec.text()).get("k").value().isEmpty()
+                  && !ann.asked.isEmpty());
     }
   }
 

@@ -63,11 +63,10 @@ class ConditionalWriteTest {
   @Test
   void detectsOwnWriteAfterLostResponse() {
     AtomicReference<String> stored = new AtomicReference<>();
-    ann.answering(
-        asked -> {
-          if (asked.method().equals("GET")) return siblings("another", stored.get());
-          return stored.compareAndSet(null, sent(TAG)) ? FakeNode.CUT : FAILED;
-        });
+    ann.answering(asked -> {
+      if (asked.method().equals("GET")) return siblings("another", stored.get());
+      return stored.compareAndSet(null, sent(TAG)) ? FakeNode.CUT : FAILED;
+    });
     assertThat(notes.putIfAbsent("monday", "milk")).isTrue();
     assertThat(ann.asked).extracting(Asked::method).containsExactly("PUT", "PUT", "GET");
   }
@@ -76,11 +75,10 @@ class ConditionalWriteTest {
   @Test
   void mayHaveSucceededWhenOnlyAReadShowsOwnWrite() {
     AtomicReference<String> stored = new AtomicReference<>();
-    ann.answering(
-        asked -> {
-          if (asked.method().equals("GET")) return siblings(stored.get());
-          return stored.compareAndSet(null, sent(TAG)) ? FakeNode.CUT : Answer.of(500, "failed\n");
-        });
+    ann.answering(asked -> {
+      if (asked.method().equals("GET")) return siblings(stored.get());
+      return stored.compareAndSet(null, sent(TAG)) ? FakeNode.CUT : Answer.of(500, "failed\n");
+    });
     assertThatExceptionOfType(UnavailableException.class)
         .isThrownBy(() -> notes.putIfAbsent("monday", "milk"))
         .matches(UnavailableException::mayHaveSucceeded);

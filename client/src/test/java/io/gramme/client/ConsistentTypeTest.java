@@ -203,15 +203,14 @@ class ConsistentTypeTest {
 
   private void script(Supplier<Answer> afterwards, Answer... turns) {
     int before = ann.asked.size();
-    ann.answering(
-        asked -> {
-          if (!asked.method().equals("GET")) {
-            attempts.add(ann.headers.getFirst("X-Gramme-Write").split(" ")[2]);
-            tag = ann.headers.getOrDefault(TAG, List.of("")).get(0);
-          }
-          int turn = ann.asked.size() - 1 - before;
-          return turn < turns.length ? turns[turn] : afterwards.get();
-        });
+    ann.answering(asked -> {
+      if (!asked.method().equals("GET")) {
+        attempts.add(ann.headers.getFirst("X-Gramme-Write").split(" ")[2]);
+        tag = ann.headers.getOrDefault(TAG, List.of("")).get(0);
+      }
+      int turn = ann.asked.size() - 1 - before;
+      return turn < turns.length ? turns[turn] : afterwards.get();
+    });
   }
 
   private static Answer value(String text, int revision) {

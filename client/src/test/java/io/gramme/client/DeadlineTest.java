@@ -42,10 +42,9 @@ class DeadlineTest {
 
   @Test
   void endsReadOfInterimResponsesThatNeverEnd() throws IOException {
-    endsRead(
-        connection -> {
-          while (true) trickle(connection, "HTTP/1.1 100 Continue\r\n\r\n", 1);
-        });
+    endsRead(connection -> {
+      while (true) trickle(connection, "HTTP/1.1 100 Continue\r\n\r\n", 1);
+    });
   }
 
   private static void endsRead(RawNode.Treatment treatment) throws IOException {
@@ -98,13 +97,12 @@ class DeadlineTest {
         GrammeClient client =
             GrammeClient.connect(settings(node).with(new Timeouts(minutes, minutes, minutes)))) {
       FutureTask<Boolean> reading =
-          new FutureTask<>(
-              () -> {
-                assertThatExceptionOfType(UnavailableException.class)
-                    .isThrownBy(() -> client.bucket("notes", Codec.text()).get("monday"))
-                    .withMessageContaining("interrupted");
-                return Thread.interrupted();
-              });
+          new FutureTask<>(() -> {
+            assertThatExceptionOfType(UnavailableException.class)
+                .isThrownBy(() -> client.bucket("notes", Codec.text()).get("monday"))
+                .withMessageContaining("interrupted");
+            return Thread.interrupted();
+          });
       Thread reader = new Thread(reading);
       reader.start();
       await().until(() -> node.connections() == 1);

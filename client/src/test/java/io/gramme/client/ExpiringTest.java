@@ -91,13 +91,10 @@ class ExpiringTest {
 
   @Test
   void updateSendsLifetimeOfBucketOptions() {
-    ann.answering(
-        asked ->
-            asked.method().equals("GET")
-                ? Answer.of(200, "bread")
-                    .with("X-Gramme-Expires-In", "42")
-                    .with("X-Riak-Vclock", "c")
-                : FakeNode.DONE);
+    ann.answering(asked ->
+        asked.method().equals("GET")
+            ? Answer.of(200, "bread").with("X-Gramme-Expires-In", "42").with("X-Riak-Vclock", "c")
+            : FakeNode.DONE);
     notes.update("monday", "", value -> value + ", milk");
     notes
         .with(Options.DEFAULTS.expiring(Duration.ofHours(1)))

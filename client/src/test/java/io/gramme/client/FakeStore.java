@@ -44,9 +44,8 @@ public final class FakeStore implements AutoCloseable {
     TreeSet<String> seen = new TreeSet<>(List.of(asked.context().split("-")));
     boolean keepsSiblings = path.startsWith("/types/siblings/");
     boolean isDelete = asked.method().equals("DELETE");
-    versions.removeIf(
-        each ->
-            !keepsSiblings || isBlind && isDelete || seen.contains(String.valueOf(each.number())));
+    versions.removeIf(each ->
+        !keepsSiblings || isBlind && isDelete || seen.contains(String.valueOf(each.number())));
     if (!isDelete) versions.add(new Version(++last, asked.body().getBytes(StandardCharsets.UTF_8)));
     return FakeNode.DONE;
   }

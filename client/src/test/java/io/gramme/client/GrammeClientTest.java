@@ -105,11 +105,10 @@ class GrammeClientTest {
   @Test
   void blindWriteUsesWholeOperationTimeout() {
     Duration attempt = Duration.ofMillis(100);
-    ann.answering(
-        any -> {
-          LockSupport.parkNanos(3 * attempt.toNanos());
-          return FakeNode.DONE;
-        });
+    ann.answering(any -> {
+      LockSupport.parkNanos(3 * attempt.toNanos());
+      return FakeNode.DONE;
+    });
     Timeouts timeouts = new Timeouts(Duration.ofSeconds(5), attempt, Duration.ofMinutes(4));
     notes(settings(ann).with(timeouts)).put("monday", "milk");
     assertThat(ann.asked).hasSize(1);
@@ -363,14 +362,13 @@ class GrammeClientTest {
 
   @Test
   void listsKeysPageByPage() {
-    ann.answering(
-        asked ->
-            asked.path().contains("continuation=p%2B2")
-                ? Answer.of(200, "{\"keys\": [\"c\"], \"complete\": true}")
-                : Answer.of(
-                    200,
-                    "{\"keys\": [\"a\", \"b+%2F\"], \"continuation\": \"p+2\", \"complete\":"
-                        + " false}"));
+    ann.answering(asked ->
+        asked.path().contains("continuation=p%2B2")
+            ? Answer.of(200, "{\"keys\": [\"c\"], \"complete\": true}")
+            : Answer.of(
+                200,
+                "{\"keys\": [\"a\", \"b+%2F\"], \"continuation\": \"p+2\", \"complete\":"
+                    + " false}"));
     List<String> keys = new ArrayList<>();
     boolean isComplete = notes(settings(ann)).forEachKey(2, key -> keys.add(key.text()));
     assertThat(keys).containsExactly("a", "b /", "c");

@@ -149,12 +149,11 @@ class HttpsTest {
       assertThat(after.encrypted).hasValue(0);
       Files.copy(other.file(), trusted, StandardCopyOption.REPLACE_EXISTING);
       await()
-          .untilAsserted(
-              () -> {
-                int last = before.encrypted.get();
-                for (int i = 0; i < 9; i++) notes(client).put("monday", "milk");
-                assertThat(before.encrypted).hasValue(last);
-              });
+          .untilAsserted(() -> {
+            int last = before.encrypted.get();
+            for (int i = 0; i < 9; i++) notes(client).put("monday", "milk");
+            assertThat(before.encrypted).hasValue(last);
+          });
       assertThat(after.encrypted).hasPositiveValue();
     }
   }

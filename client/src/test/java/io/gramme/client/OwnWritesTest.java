@@ -76,11 +76,10 @@ class OwnWritesTest {
     write("monday", "first");
     var arrived = new CompletableFuture<Void>();
     var overtaken = new CompletableFuture<Void>();
-    ann.answering(
-        asked -> {
-          if (asked.body().equals("slow") && arrived.complete(null)) overtaken.join();
-          return with(FakeNode.DONE, asked.body());
-        });
+    ann.answering(asked -> {
+      if (asked.body().equals("slow") && arrived.complete(null)) overtaken.join();
+      return with(FakeNode.DONE, asked.body());
+    });
     var slow = notes.async().put(Name.of("monday"), "slow", Context.NONE);
     arrived.join();
     notes.put("monday", "fast");

@@ -39,11 +39,10 @@ class ReadLatenciesTest {
     ReadLatencies latencies = new ReadLatencies(Hedging.ADAPTIVE);
     long hedged =
         IntStream.range(0, 1000)
-            .filter(
-                i -> {
-                  latencies.add(1_000_000_000L);
-                  return latencies.mayHedge();
-                })
+            .filter(i -> {
+              latencies.add(1_000_000_000L);
+              return latencies.mayHedge();
+            })
             .count();
     assertThat(hedged).isBetween(90L, 102L);
   }

@@ -78,11 +78,10 @@ class WatchTest {
   void neitherEndsNorHedgesRequestThatWaitsLongerThanAttempt() {
     Duration second = Duration.ofSeconds(1);
     CompletableFuture<Answer> late = new CompletableFuture<>();
-    ann.answering(
-        asked ->
-            asked.path().contains("wait")
-                ? late.completeOnTimeout(MILK, 1_300, TimeUnit.MILLISECONDS).join()
-                : BREAD);
+    ann.answering(asked ->
+        asked.path().contains("wait")
+            ? late.completeOnTimeout(MILK, 1_300, TimeUnit.MILLISECONDS).join()
+            : BREAD);
     Found<String> known = notes.get("k");
     ClientSettings settings =
         ClientSettings.of(ann.address(), ann.address().replace("127.0.0.1", "localhost"))

@@ -53,12 +53,11 @@ class WriteIdentityTest {
   @Test
   void sendsIncrementAnewAfterOverloadWhenNodeRejectsItsRepeat() {
     Answer rejected = Answer.of(400, "not repeated\n").with("X-Gramme-Reason", "not_repeated");
-    node.answering(
-        asked -> {
-          sent.add(List.of(node.headers.getFirst("X-Gramme-Write").split(" ")));
-          if (sent.size() == 1) return Answer.error(503, "overloaded");
-          return sent.get(sent.size() - 1).contains("repeat") ? rejected : FakeNode.DONE;
-        });
+    node.answering(asked -> {
+      sent.add(List.of(node.headers.getFirst("X-Gramme-Write").split(" ")));
+      if (sent.size() == 1) return Answer.error(503, "overloaded");
+      return sent.get(sent.size() - 1).contains("repeat") ? rejected : FakeNode.DONE;
+    });
     client.counter(BucketName.of("pages").inType("counters"), "start").increment(1);
     assertThat(sent.get(sent.size() - 1)).endsWith("first").doesNotContain(sent.get(0).get(1));
   }
@@ -110,11 +109,10 @@ class WriteIdentityTest {
   }
 
   private void put(Answer... turns) {
-    node.answering(
-        asked -> {
-          sent.add(List.of(node.headers.getFirst("X-Gramme-Write").split(" ")));
-          return turns[sent.size() - 1];
-        });
+    node.answering(asked -> {
+      sent.add(List.of(node.headers.getFirst("X-Gramme-Write").split(" ")));
+      return turns[sent.size() - 1];
+    });
     notes.put("monday", "bread", READ);
     assertThat(sent).hasSize(turns.length);
   }

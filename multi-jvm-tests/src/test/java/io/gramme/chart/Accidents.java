@@ -129,11 +129,10 @@ record Accidents(Release ring, WritingClient client) {
     client.avoid(
         ring.pod(0),
         () ->
-            client.assertNoFailureDuring(
-                () -> {
-                  pauseBeforeUpdate();
-                  pauseAfterFirstRestart();
-                }));
+            client.assertNoFailureDuring(() -> {
+              pauseBeforeUpdate();
+              pauseAfterFirstRestart();
+            }));
   }
 
   private void pauseBeforeUpdate() {
@@ -180,9 +179,8 @@ record Accidents(Release ring, WritingClient client) {
         () ->
             Lab.json(ring.get(ring.pod(0), "/admin/members").body())
                 .valueStream()
-                .anyMatch(
-                    it ->
-                        it.path("id").asText().equals(ring.pod(pod))
-                            && !it.path("reachable").asBoolean()));
+                .anyMatch(it ->
+                    it.path("id").asText().equals(ring.pod(pod))
+                        && !it.path("reachable").asBoolean()));
   }
 }

@@ -37,29 +37,27 @@ record PlannedChanges(Release ring, WritingClient client) {
   }
 
   void updateAndEvict() {
-    client.assertNoFailureDuring(
-        () -> {
-          List<String> before = processes();
-          ring.with("podAnnotations.update=second").upgrade(3);
-          assertThat(processes()).doesNotContainAnyElementsOf(before);
-          // Only the budget delays the next eviction, as during the drain of several hosts.
-          List<String> updated = processes();
-          for (String pod : ring.pods()) Lab.until(pod + " is evicted", () -> Lab.evict(pod));
-          Lab.until("the last pod has ended", () -> Collections.disjoint(updated, processes()));
-          ring.awaitReady();
-        });
+    client.assertNoFailureDuring(() -> {
+      List<String> before = processes();
+      ring.with("podAnnotations.update=second").upgrade(3);
+      assertThat(processes()).doesNotContainAnyElementsOf(before);
+      // Only the budget delays the next eviction, as during the drain of several hosts.
+      List<String> updated = processes();
+      for (String pod : ring.pods()) Lab.until(pod + " is evicted", () -> Lab.evict(pod));
+      Lab.until("the last pod has ended", () -> Collections.disjoint(updated, processes()));
+      ring.awaitReady();
+    });
   }
 
   /** Ends with five nodes. */
   void resize() {
     List<String> before = processes();
-    client.assertNoFailureDuring(
-        () -> {
-          for (int size : List.of(5, 3, 5)) ring.upgrade(size);
-          resizeWithKill(3, "shrink");
-          rollBackGrowth();
-          resizeWithKill(5, "resize");
-        });
+    client.assertNoFailureDuring(() -> {
+      for (int size : List.of(5, 3, 5)) ring.upgrade(size);
+      resizeWithKill(3, "shrink");
+      rollBackGrowth();
+      resizeWithKill(5, "resize");
+    });
     assertThat(processes()).isEqualTo(before);
     assertThat(Lab.run("kubectl exec " + ring.pod(4) + " -- ls /var/lib/gramme/data").lines())
         .filteredOn(it -> it.startsWith("outdated-"))

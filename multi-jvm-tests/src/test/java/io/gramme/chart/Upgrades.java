@@ -39,19 +39,18 @@ record Upgrades(Release ring, WritingClient client) {
 
   /** By docs/operate/kubernetes.md. */
   void closeRing() {
-    client.assertNoFailureDuring(
-        () -> {
-          ring.logIn();
-          client.awaitWrites();
-          Lab.run(ring.command("secure access watch"));
-          String enforce = ring.command("secure access enforce --force");
-          String users = Lab.attempt(enforce).text();
-          Matcher confirmation = Pattern.compile("--confirm \\w+").matcher(users);
-          assertThat(confirmation.find()).as(users).isTrue();
-          Lab.run(enforce + " " + confirmation.group());
-          ring.assertRejectsStrangers();
-          ring.with("open=false").upgrade(3);
-        });
+    client.assertNoFailureDuring(() -> {
+      ring.logIn();
+      client.awaitWrites();
+      Lab.run(ring.command("secure access watch"));
+      String enforce = ring.command("secure access enforce --force");
+      String users = Lab.attempt(enforce).text();
+      Matcher confirmation = Pattern.compile("--confirm \\w+").matcher(users);
+      assertThat(confirmation.find()).as(users).isTrue();
+      Lab.run(enforce + " " + confirmation.group());
+      ring.assertRejectsStrangers();
+      ring.with("open=false").upgrade(3);
+    });
     ring.assertRejectsStrangers();
   }
 

@@ -72,13 +72,12 @@ public final class Fuzz implements Callable<Integer> {
     try {
       FuzzReport report =
           run()
-              .run(
-                  sent -> {
-                    long before = shown.get();
-                    if (sent - before < every || !shown.compareAndSet(before, sent)) return;
-                    out.println(sent + " of " + requests + " requests");
-                    out.flush();
-                  });
+              .run(sent -> {
+                long before = shown.get();
+                if (sent - before < every || !shown.compareAndSet(before, sent)) return;
+                out.println(sent + " of " + requests + " requests");
+                out.flush();
+              });
       out.println("seed " + seed + ": " + report);
       out.flush();
       return report.isRight() ? 0 : 1;

@@ -159,13 +159,12 @@ class BackupTest {
 
   private static void createRingOfOne(NodeProcess node) {
     Waiting.that(node + " has its own ring")
-        .until(
-            () ->
-                node.isRunning()
-                    && node.client()
-                            .post("/admin/ring/create", "{\"members\":[\"" + address(node) + "\"]}")
-                            .status()
-                        == 200);
+        .until(() ->
+            node.isRunning()
+                && node.client()
+                        .post("/admin/ring/create", "{\"members\":[\"" + address(node) + "\"]}")
+                        .status()
+                    == 200);
     node.awaitServing();
   }
 

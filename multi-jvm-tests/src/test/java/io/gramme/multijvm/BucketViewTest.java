@@ -213,9 +213,8 @@ class BucketViewTest extends InBrowser {
   /** An earlier change can arrive again, so this one need not be the first in the list. */
   private static void awaitChange(String key, String... texts) {
     Waiting.that("the page shows a change of " + key)
-        .untilAsserted(
-            () ->
-                assertThat(browser.texts(".changes tbody tr"))
-                    .anySatisfy(row -> assertThat(row).contains(key).contains(texts)));
+        .untilAsserted(() ->
+            assertThat(browser.texts(".changes tbody tr"))
+                .anySatisfy(row -> assertThat(row).contains(key).contains(texts)));
   }
 }

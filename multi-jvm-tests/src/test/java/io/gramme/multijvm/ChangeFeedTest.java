@@ -60,12 +60,11 @@ class ChangeFeedTest {
     try (following) {
       IntStream.range(0, orders.size())
           .parallel()
-          .forEach(
-              i ->
-                  store(
-                      nodes.get(i % nodes.size()),
-                      bucket.key(orders.get(i).number()),
-                      orders.get(i).json()));
+          .forEach(i ->
+              store(
+                  nodes.get(i % nodes.size()),
+                  bucket.key(orders.get(i).number()),
+                  orders.get(i).json()));
       live.awaitCompletePage();
     }
     for (Mirror mirror : List.of(live, late)) {

@@ -69,11 +69,10 @@ class ClosedRingTest {
         awaitLogged(List.of(thief), "gramme:node:n3 is revoked in " + file("n1", "revoked"));
         // The last message proves that the others would have arrived.
         Waiting.that("a message with the certificate of a member arrives")
-            .until(
-                () -> {
-                  member.greet(first);
-                  return member.hasReached(first);
-                });
+            .until(() -> {
+              member.greet(first);
+              return member.hasReached(first);
+            });
         for (Stranger each : List.of(thief, late, foreigner, outsider, plain))
           assertThat(each.hasReached(first)).as("a message of %s arrives", each).isFalse();
       }
@@ -87,11 +86,10 @@ class ClosedRingTest {
   /** Sends messages until the first node has logged a text. */
   private void awaitLogged(List<Stranger> strangers, String text) {
     Waiting.that(first + " logs: " + text)
-        .until(
-            () -> {
-              strangers.forEach(each -> each.greet(first));
-              return first.jvm().output().contains(text);
-            });
+        .until(() -> {
+          strangers.forEach(each -> each.greet(first));
+          return first.jvm().output().contains(text);
+        });
   }
 
   private static Path file(String node, String name) {

@@ -60,13 +60,12 @@ class ClusterMergeTest {
     first.awaitServing();
     second.awaitServing();
     Waiting.that("two nodes have formed a new cluster")
-        .until(
-            () -> {
-              Object island = first.self().get("cluster_id");
-              return !island.equals("")
-                  && !island.equals(former)
-                  && island.equals(second.self().get("cluster_id"))
-                  && Integer.valueOf(2).equals(first.self().get("cluster_size"));
-            });
+        .until(() -> {
+          Object island = first.self().get("cluster_id");
+          return !island.equals("")
+              && !island.equals(former)
+              && island.equals(second.self().get("cluster_id"))
+              && Integer.valueOf(2).equals(first.self().get("cluster_size"));
+        });
   }
 }

@@ -29,32 +29,29 @@ class ClusterViewTest extends InBrowser {
     assertThat(browser.text()).doesNotContain(problem);
 
     killed.kill();
-    awaitSoon(
-        () -> {
-          assertThat(browser.text()).contains(problem, "2 of 3");
-          assertThat(browser.element(".problems code").getText()).contains(" start");
-        });
+    awaitSoon(() -> {
+      assertThat(browser.text()).contains(problem, "2 of 3");
+      assertThat(browser.element(".problems code").getText()).contains(" start");
+    });
     assertFitsOnPhone();
     browser.savePictures("unreachable");
 
     JVMS.node(2).kill();
-    awaitSoon(
-        () -> {
-          assertThat(browser.element("h1").getText())
-              .startsWith("1 of 3 members is up. All requests fail");
-          assertThat(browser.count(".problems li.critical")).isEqualTo(2);
-        });
+    awaitSoon(() -> {
+      assertThat(browser.element("h1").getText())
+          .startsWith("1 of 3 members is up. All requests fail");
+      assertThat(browser.count(".problems li.critical")).isEqualTo(2);
+    });
     browser.savePictures("two-unreachable");
 
     Waiting.that("the page shows the failed requests")
-        .untilAsserted(
-            () -> {
-              for (int i = 0; i < 3; i++)
-                JVMS.node(1).client().put(ObjectPath.plain("lost", "key"), "milk");
-              assertThat(browser.text())
-                  .contains("Requests fail at n1: too few replicas", "bucket lost");
-              assertThat(browser.element(".key:has(.errors) b").getText()).isNotEqualTo("0/s");
-            });
+        .untilAsserted(() -> {
+          for (int i = 0; i < 3; i++)
+            JVMS.node(1).client().put(ObjectPath.plain("lost", "key"), "milk");
+          assertThat(browser.text())
+              .contains("Requests fail at n1: too few replicas", "bucket lost");
+          assertThat(browser.element(".key:has(.errors) b").getText()).isNotEqualTo("0/s");
+        });
     assertFitsOnPhone();
     browser.savePictures("errors");
     assertIsSelfContained(JVMS.node(1));
@@ -81,15 +78,14 @@ class ClusterViewTest extends InBrowser {
   void showsProcessBuildAndBackupOfEachMemberAndChartsWithAxes() {
     browser.open(page(JVMS.node(1)));
     Waiting.that("the page shows all figures")
-        .untilAsserted(
-            () -> {
-              assertThat(figureOfLastMember("CPU")).matches("\\d+% of \\d+00%");
-              assertThat(figureOfLastMember("Heap")).matches("\\d.* MB of \\d.* [MG]B");
-              assertThat(figureOfLastMember("Version")).isEqualTo(BuildVersion.OURS.toString());
-              assertThat(figureOfLastMember("Backup")).matches("never|\\d+ \\w+ ago");
-              assertThat(browser.count(".charts .axes")).isEqualTo(3);
-              assertThat(browser.element(".axes").getText()).contains("/s", " ago", "now");
-            });
+        .untilAsserted(() -> {
+          assertThat(figureOfLastMember("CPU")).matches("\\d+% of \\d+00%");
+          assertThat(figureOfLastMember("Heap")).matches("\\d.* MB of \\d.* [MG]B");
+          assertThat(figureOfLastMember("Version")).isEqualTo(BuildVersion.OURS.toString());
+          assertThat(figureOfLastMember("Backup")).matches("never|\\d+ \\w+ ago");
+          assertThat(browser.count(".charts .axes")).isEqualTo(3);
+          assertThat(browser.element(".axes").getText()).contains("/s", " ago", "now");
+        });
     assertThat(browser.excessWidth()).isZero();
     assertIsSelfContained(JVMS.node(1));
   }
@@ -113,9 +109,8 @@ class ClusterViewTest extends InBrowser {
 
   private static void awaitWrites(String rate) {
     Waiting.that("the chart shows writes at " + rate)
-        .untilAsserted(
-            () ->
-                assertThat(browser.texts(".key:has(.dashed) b")).anyMatch(it -> it.matches(rate)));
+        .untilAsserted(() ->
+            assertThat(browser.texts(".key:has(.dashed) b")).anyMatch(it -> it.matches(rate)));
   }
 
   @Test

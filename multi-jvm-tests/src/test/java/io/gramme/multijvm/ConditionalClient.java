@@ -26,10 +26,9 @@ record ConditionalClient(StoreClient node) {
   /** Waits until all replicas vote, as a node reports it. */
   static void awaitVotes(NodeProcess node) {
     Waiting.that("all replicas vote")
-        .until(
-            () ->
-                node.client().object("/admin/overview").get("ring") instanceof Map<?, ?> ring
-                    && ring.get("missing_votes").equals(0));
+        .until(() ->
+            node.client().object("/admin/overview").get("ring") instanceof Map<?, ?> ring
+                && ring.get("missing_votes").equals(0));
   }
 
   /** Repeats a write while the node states that nothing has changed and asks for a retry. */

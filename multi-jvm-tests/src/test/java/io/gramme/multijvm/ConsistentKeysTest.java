@@ -81,11 +81,10 @@ class ConsistentKeysTest {
         for (int i = 0; i < RACERS; i++) {
           ConditionalClient client = new ConditionalClient(nodes.get(i % nodes.size()));
           String racer = Integer.toString(i);
-          racers.add(
-              () -> {
-                start.await();
-                return untilDecided(() -> client.create(path, racer)).status();
-              });
+          racers.add(() -> {
+            start.await();
+            return untilDecided(() -> client.create(path, racer)).status();
+          });
         }
         List<Integer> statuses = new ArrayList<>();
         for (Future<Integer> status : threads.invokeAll(racers)) statuses.add(status.get());

@@ -229,16 +229,15 @@ class ContractTest {
     }
     for (NodeProcess node : JVMS.all())
       Waiting.that(node + " has counted its requests")
-          .untilAsserted(
-              () -> {
-                Metrics after = Metrics.of(node.client());
-                assertThat(after.requests("metered", "get", "absent")).isEqualTo(1);
-                assertThat(after.requests("metered", "get", "done")).isEqualTo(3);
-                assertThat(after.requests("metered", "put", "done")).isEqualTo(3);
-                assertThat(after.requests("metered", "put", "conflict")).isEqualTo(1);
-                assertThat(after.requests("metered", "delete", "done")).isEqualTo(1);
-                assertThat(after.requests("metered", "list", "done")).isEqualTo(1);
-              });
+          .untilAsserted(() -> {
+            Metrics after = Metrics.of(node.client());
+            assertThat(after.requests("metered", "get", "absent")).isEqualTo(1);
+            assertThat(after.requests("metered", "get", "done")).isEqualTo(3);
+            assertThat(after.requests("metered", "put", "done")).isEqualTo(3);
+            assertThat(after.requests("metered", "put", "conflict")).isEqualTo(1);
+            assertThat(after.requests("metered", "delete", "done")).isEqualTo(1);
+            assertThat(after.requests("metered", "list", "done")).isEqualTo(1);
+          });
     for (NodeProcess node : JVMS.all()) {
       Metrics after = Metrics.of(node.client());
       assertThat(after.sum("gramme_ready")).isEqualTo(1);
@@ -256,17 +255,16 @@ class ContractTest {
     List<ObjectPath> tried = new ArrayList<>();
     List<NodeResponse> reads = new ArrayList<>();
     Waiting.that(path + " is read at all nodes before it expires")
-        .until(
-            () -> {
-              tried.add(
-                  new ObjectPath(path.type(), path.bucket(), path.key() + " " + tried.size(), ""));
-              ObjectPath now = tried.get(tried.size() - 1);
-              long begun = System.nanoTime();
-              put(first, now, "milk", headers);
-              reads.clear();
-              for (StoreClient client : JVMS.clients()) reads.add(client.get(now));
-              return System.nanoTime() - begun < LIFETIME.toNanos();
-            });
+        .until(() -> {
+          tried.add(
+              new ObjectPath(path.type(), path.bucket(), path.key() + " " + tried.size(), ""));
+          ObjectPath now = tried.get(tried.size() - 1);
+          long begun = System.nanoTime();
+          put(first, now, "milk", headers);
+          reads.clear();
+          for (StoreClient client : JVMS.clients()) reads.add(client.get(now));
+          return System.nanoTime() - begun < LIFETIME.toNanos();
+        });
     for (NodeResponse read : reads) {
       assertThat(read.values()).as("%s", read).containsExactly("milk");
       assertThat(read.header(EXPIRES_IN)).as("seconds left, rounded up").isIn("1", "2");

@@ -60,11 +60,10 @@ record DocumentationShell(Path root, Ports ports, Path room) {
   Outcome typeWithRetries(String line) {
     AtomicReference<Outcome> last = new AtomicReference<>();
     Waiting.that("the node accepts: " + line)
-        .until(
-            () -> {
-              last.set(type(line));
-              return !last.get().isTooEarly();
-            });
+        .until(() -> {
+          last.set(type(line));
+          return !last.get().isTooEarly();
+        });
     return last.get();
   }
 

@@ -96,17 +96,13 @@ class FaultyDiskTest {
     JVMS.node(1).kill();
     int[] keys = {0};
     Waiting.that(ill + " has reopened its hints, and stores some")
-        .until(
-            () -> {
-              long before =
-                  ill.machine().hasFailedSync("hints")
-                      ? ill.metric("gramme_hints")
-                      : Long.MAX_VALUE;
-              for (int i = 0; i < 10; i++)
-                ill.client()
-                    .put(ObjectPath.plain("hinted", "key" + keys[0]++).with("w", 3), "milk");
-              return ill.metric("gramme_hints") > before;
-            });
+        .until(() -> {
+          long before =
+              ill.machine().hasFailedSync("hints") ? ill.metric("gramme_hints") : Long.MAX_VALUE;
+          for (int i = 0; i < 10; i++)
+            ill.client().put(ObjectPath.plain("hinted", "key" + keys[0]++).with("w", 3), "milk");
+          return ill.metric("gramme_hints") > before;
+        });
   }
 
   @Test

@@ -55,15 +55,14 @@ record FeedBucket(String type, String name) {
   /** Changes properties as soon as the ring allows that. */
   void setProperties(StoreClient node, String json) {
     Waiting.that(this + " has the properties " + json)
-        .untilAsserted(
-            () -> {
-              NodeResponse response =
-                  node.send(
-                      node.request(path("props"))
-                          .header("Content-Type", "application/json")
-                          .PUT(BodyPublishers.ofString("{\"props\":" + json + "}")));
-              assertThat(response.status()).as("%s", response).isEqualTo(204);
-            });
+        .untilAsserted(() -> {
+          NodeResponse response =
+              node.send(
+                  node.request(path("props"))
+                      .header("Content-Type", "application/json")
+                      .PUT(BodyPublishers.ofString("{\"props\":" + json + "}")));
+          assertThat(response.status()).as("%s", response).isEqualTo(204);
+        });
   }
 
   /** Requests a cursor for "now". */

@@ -81,11 +81,9 @@ class FiveNodesTest {
     }
     // A client would avoid a node that was slow in the warm-up, and leave nothing in its sockets.
     Waiting.that("no member is late")
-        .until(
-            () ->
-                JVMS.clients().stream()
-                    .allMatch(
-                        it -> it.send(it.request("/ping")).header("X-Gramme-Late").isEmpty()));
+        .until(() ->
+            JVMS.clients().stream()
+                .allMatch(it -> it.send(it.request("/ping")).header("X-Gramme-Late").isEmpty()));
     try (Overwrites overwrites = new Overwrites("late", JVMS.all())) {
       long retries = overwrites.retries();
       paused.pause();

@@ -43,10 +43,9 @@ final class FollowedKey {
             .replaceFirst("(?s).*\"cursor\":\"([^\"]+)\".*", "$1");
     write(one, value);
     Waiting.that("the feed has the write")
-        .untilAsserted(
-            () ->
-                assertThat(get(other, CHANGES + "?cursor=" + cursor).body())
-                    .contains("\"key\":\"limits\"", "\"value\":\"" + value + "\""));
+        .untilAsserted(() ->
+            assertThat(get(other, CHANGES + "?cursor=" + cursor).body())
+                .contains("\"key\":\"limits\"", "\"value\":\"" + value + "\""));
   }
 
   private static void write(StoreClient client, String value) {

@@ -46,11 +46,10 @@ final class FollowedOrders implements AutoCloseable {
 
   /** Starts the client. */
   Repetition changing() {
-    return new Repetition(
-        () -> {
-          change();
-          return PAUSE;
-        });
+    return new Repetition(() -> {
+      change();
+      return PAUSE;
+    });
   }
 
   private void change() {

@@ -38,13 +38,12 @@ class FrameworksTest {
   void createType() {
     StoreClient first = JVMS.node(1).client();
     Waiting.that("each node serves the type redis")
-        .until(
-            () -> {
-              first.post("/types/redis", "{\"props\":{\"gramme_consistent\":true}}");
-              return first.object("/admin/overview").toString().contains("missing_votes=0")
-                  && redisPorts().stream()
-                      .allMatch(port -> new RedisTools(port).cli("set", "a", "b").equals("OK"));
-            });
+        .until(() -> {
+          first.post("/types/redis", "{\"props\":{\"gramme_consistent\":true}}");
+          return first.object("/admin/overview").toString().contains("missing_votes=0")
+              && redisPorts().stream()
+                  .allMatch(port -> new RedisTools(port).cli("set", "a", "b").equals("OK"));
+        });
   }
 
   @AfterEach

@@ -35,10 +35,9 @@ class FullStopUpgradeTest {
 
     Waiting.that(first + " logs the refusal").until(() -> first.jvm().output().contains(REFUSAL));
     Waiting.that(first + " shows the refusal")
-        .untilAsserted(
-            () ->
-                assertThat(first.client().list("/admin/members"))
-                    .anyMatch(member -> String.valueOf(member.get("remark")).contains(REFUSAL)));
+        .untilAsserted(() ->
+            assertThat(first.client().list("/admin/members"))
+                .anyMatch(member -> String.valueOf(member.get("remark")).contains(REFUSAL)));
     assertThat(first.reaches(second)).isFalse();
 
     JVMS.all().forEach(node -> install(node, NodeClasses.ofThisBuild()));

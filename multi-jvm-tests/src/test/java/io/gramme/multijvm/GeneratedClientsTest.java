@@ -31,7 +31,8 @@ class GeneratedClientsTest {
   private static final String VALUES =
       """
       {"a b+/\\u00fc": {"city": "Oslo", "none": null, "list": [1, 2.5, null]}, "text": "t\\u00e9 \\"a\\"",
-       "empty": "", "false": false, "zero": 0, "nothing": {}, "list": [], "deleted": 1}""";
+       "empty": "", "false": false, "zero": 0, "nothing": {}, "list": [], "deleted": 1}\
+      """;
 
   /** Each script builds and runs the calls, in the folder of the generated client. */
   enum Language {
@@ -100,10 +101,8 @@ class GeneratedClientsTest {
     Files.writeString(folder.resolve("openapi.json"), read("/openapi.json").body());
     String generate =
         Files.readAllLines(Path.of("../docs/use/clients.md")).stream()
-            .filter(
-                line ->
-                    line.startsWith(
-                        "openapi-generator-cli generate -g " + language.generator + " "))
+            .filter(line ->
+                line.startsWith("openapi-generator-cli generate -g " + language.generator + " "))
             .findFirst()
             .orElseThrow()
             .replace(

@@ -34,13 +34,12 @@ record InvalidRequest(
     ObjectPath longKey = ObjectPath.plain("pages", "k".repeat(5 * 1024));
     Stream<InvalidRequest> forged =
         Stream.of("!!!", "AAAA", "a85hYGBgzGDKBVIcR4M2cgczH7HPYEpkzGNlsP==")
-            .map(
-                context ->
-                    put(
-                        PAGE,
-                        it -> TEXT.apply(it).header("X-Riak-Vclock", context),
-                        400,
-                        "read the key again"));
+            .map(context ->
+                put(
+                    PAGE,
+                    it -> TEXT.apply(it).header("X-Riak-Vclock", context),
+                    400,
+                    "read the key again"));
     return Stream.concat(
         forged,
         Stream.of(

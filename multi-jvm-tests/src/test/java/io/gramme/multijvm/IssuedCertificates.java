@@ -193,10 +193,9 @@ record IssuedCertificates(Path folder) {
     change.run();
     for (NodeProcess node : nodes)
       Waiting.that(node + " uses its new files")
-          .until(
-              () ->
-                  reloads(node) > before.get(node)
-                      && node.tls("encrypted_peers").equals(node.tls("peers")));
+          .until(() ->
+              reloads(node) > before.get(node)
+                  && node.tls("encrypted_peers").equals(node.tls("peers")));
   }
 
   private static long reloads(NodeProcess node) {

@@ -94,9 +94,8 @@ class LargeValuesTest {
     Listing listing = new Listing("default", "long-names");
     all(
         keys.stream()
-            .<Supplier<NodeResponse>>map(
-                key ->
-                    () -> first.client().put(ObjectPath.plain("long-names", key).with("w", 3), "x"))
+            .<Supplier<NodeResponse>>map(key ->
+                () -> first.client().put(ObjectPath.plain("long-names", key).with("w", 3), "x"))
             .toList(),
         status -> status == 204);
     all(
@@ -161,11 +160,10 @@ class LargeValuesTest {
 
   private List<String> missing() {
     List<String> lost = new ArrayList<>();
-    acknowledged.forEach(
-        (path, seed) -> {
-          NodeResponse response = StoreClient.retrying(() -> third.client().get(path.with("r", 2)));
-          if (!response.body().equals(value(seed))) lost.add(path + ": " + response.status());
-        });
+    acknowledged.forEach((path, seed) -> {
+      NodeResponse response = StoreClient.retrying(() -> third.client().get(path.with("r", 2)));
+      if (!response.body().equals(value(seed))) lost.add(path + ": " + response.status());
+    });
     return lost;
   }
 

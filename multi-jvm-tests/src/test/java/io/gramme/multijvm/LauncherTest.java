@@ -191,11 +191,10 @@ final class LauncherTest {
             .start();
     try {
       Waiting.that("the node has a ring")
-          .until(
-              () -> {
-                Outcome found = type("scripts/gramme create " + http(0));
-                return isDone(found) || found.text().contains("in a ring already");
-              });
+          .until(() -> {
+            Outcome found = type("scripts/gramme create " + http(0));
+            return isDone(found) || found.text().contains("in a ring already");
+          });
       StoreClient client = new StoreClient(PORTS.http(0));
       Waiting.that("the node stores a value")
           .until(() -> client.put(ObjectPath.plain("unread", "key"), "value").status() == 204);

@@ -53,10 +53,9 @@ class LostMemberTest {
     JVMS.removeMember(third);
     JVMS.all().forEach(Operator::resume);
     Waiting.that("the overview names the way out")
-        .untilAsserted(
-            () ->
-                assertThat(first.client().object("/admin/overview").toString())
-                    .contains("force-remove " + third.id() + " && "));
+        .untilAsserted(() ->
+            assertThat(first.client().object("/admin/overview").toString())
+                .contains("force-remove " + third.id() + " && "));
 
     String removal = "{\"change\":\"force-remove\",\"node\":\"" + third.id() + "\"}";
     awaitStatus(first, "/admin/ring/changes", removal, 200);
@@ -70,10 +69,9 @@ class LostMemberTest {
 
   private static void awaitStatus(NodeProcess node, String path, String document, int status) {
     Waiting.that(node + " accepts " + document)
-        .untilAsserted(
-            () -> {
-              NodeResponse response = node.client().post(path, document);
-              assertThat(response.status()).as("%s", response).isEqualTo(status);
-            });
+        .untilAsserted(() -> {
+          NodeResponse response = node.client().post(path, document);
+          assertThat(response.status()).as("%s", response).isEqualTo(status);
+        });
   }
 }

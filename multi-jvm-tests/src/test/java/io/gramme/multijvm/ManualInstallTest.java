@@ -41,10 +41,8 @@ record ManualInstallTest(DocumentationRun run) {
     assertThat(run.typed("scripts/gramme members" + runOption(0)).text())
         .contains(run.shell().http(0), run.shell().http(1), run.shell().http(2));
     Waiting.that("all nodes are ready")
-        .untilAsserted(
-            () ->
-                assertThat(run.type("scripts/gramme status" + runOption(0)))
-                    .matches(Outcome::isDone));
+        .untilAsserted(() ->
+            assertThat(run.type("scripts/gramme status" + runOption(0))).matches(Outcome::isDone));
     run.shell().endAll();
   }
 

@@ -25,7 +25,8 @@ class ManualShopsTest {
               """
               trap 'kill $(jobs -p) 2>/dev/null || true' EXIT
               export GRAMME_DEV_REDIS_PORT=%d
-              %s"""
+              %s\
+              """
                   .formatted(ports.redis(0), commands().replace("target/", room + "/")));
       assertThat(outcome).matches(Outcome::isDone);
       assertThat(outcome.text().lines()).contains("ann,tea");

@@ -55,10 +55,9 @@ record ManualTourOfRingTest(DocumentationRun run) {
         .untilAsserted(() -> assertThat(run.type(lines.get(2)).text()).contains("204"));
     assertThat(run.type(lines.get(3))).matches(Outcome::isDone);
     Waiting.that("both writes exist")
-        .untilAsserted(
-            () ->
-                assertThat(run.type(lines.get(4)).text())
-                    .contains("300 Multiple Choices", "written left", "written right"));
+        .untilAsserted(() ->
+            assertThat(run.type(lines.get(4)).text())
+                .contains("300 Multiple Choices", "written left", "written right"));
   }
 
   @Test
@@ -68,11 +67,10 @@ record ManualTourOfRingTest(DocumentationRun run) {
     run.markAsTyped(RING_CHANGES.block("scripts/gramme plan"));
     assertThat(run.type(lines.get(0))).matches(Outcome::isDone);
     Waiting.that("the plan can be committed")
-        .untilAsserted(
-            () -> {
-              Outcome plan = run.type(lines.get(1));
-              assertThat(plan.text()).as("%s", plan).contains("Moves 48 partitions", "commit");
-            });
+        .untilAsserted(() -> {
+          Outcome plan = run.type(lines.get(1));
+          assertThat(plan.text()).as("%s", plan).contains("Moves 48 partitions", "commit");
+        });
     Waiting.that("the plan is committed")
         .untilAsserted(() -> assertThat(run.type(lines.get(2))).matches(Outcome::isDone));
     assertThat(run.type(lines.get(3))).matches(Outcome::isDone);

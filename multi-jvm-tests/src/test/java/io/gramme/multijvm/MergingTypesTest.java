@@ -42,12 +42,11 @@ class MergingTypesTest {
     for (String type : List.of("set", "counter")) {
       String properties = "{\"props\":{\"datatype\":\"" + type + "\",\"r\":1,\"w\":1,\"dw\":0}}";
       Waiting.that("all members support the data type " + type)
-          .until(
-              () -> {
-                NodeResponse created = first.client().post("/types/" + type + "s", properties);
-                boolean exists = created.body().contains("the bucket type exists");
-                return created.status() == DONE || created.status() == EXISTS && exists;
-              });
+          .until(() -> {
+            NodeResponse created = first.client().post("/types/" + type + "s", properties);
+            boolean exists = created.body().contains("the bucket type exists");
+            return created.status() == DONE || created.status() == EXISTS && exists;
+          });
     }
   }
 
@@ -104,13 +103,12 @@ class MergingTypesTest {
       for (int i = 0; i < CLIENTS; i++) {
         StoreClient client = JVMS.clients().get(i % JVMS.all().size());
         clients.add(
-            threads.submit(
-                () -> {
-                  for (int n = 0; n < INCREMENTS_PER_CLIENT; n++) {
-                    sent.incrementAndGet();
-                    if (isAcknowledged(client, visits)) acknowledged.incrementAndGet();
-                  }
-                }));
+            threads.submit(() -> {
+              for (int n = 0; n < INCREMENTS_PER_CLIENT; n++) {
+                sent.incrementAndGet();
+                if (isAcknowledged(client, visits)) acknowledged.incrementAndGet();
+              }
+            }));
       }
       Waiting.that("the clients have begun").until(() -> acknowledged.get() > CLIENTS);
       second.kill();
@@ -170,11 +168,10 @@ class MergingTypesTest {
 
   private static void awaitValue(String path, Object expected) {
     Waiting.that("all nodes return " + expected)
-        .untilAsserted(
-            () -> {
-              for (NodeProcess node : JVMS.all())
-                assertThat(value(node, path)).as("%s", node).isEqualTo(expected);
-            });
+        .untilAsserted(() -> {
+          for (NodeProcess node : JVMS.all())
+            assertThat(value(node, path)).as("%s", node).isEqualTo(expected);
+        });
   }
 
   private static void awaitEqual(String path) {

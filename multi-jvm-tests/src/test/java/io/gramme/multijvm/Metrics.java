@@ -52,11 +52,10 @@ record Metrics(Map<String, Double> samples) {
   /** Discarded data since the start of the node, by reason, without expired values. */
   Map<String, Double> losses() {
     Map<String, Double> losses = new TreeMap<>();
-    samples.forEach(
-        (name, count) -> {
-          boolean isLoss = name.startsWith("gramme_data_discarded_total{");
-          if (isLoss && !name.contains("versions_expired")) losses.put(name, count);
-        });
+    samples.forEach((name, count) -> {
+      boolean isLoss = name.startsWith("gramme_data_discarded_total{");
+      if (isLoss && !name.contains("versions_expired")) losses.put(name, count);
+    });
     return losses;
   }
 }

@@ -144,11 +144,10 @@ final class Mirror {
   /** Waits until the copy equals the bucket, which has no other keys than these. */
   void awaitEqual(StoreClient node, Collection<String> keys) {
     Waiting.that("the mirror equals the bucket")
-        .untilAsserted(
-            () -> {
-              Map<String, Set<String>> stored = bucket.read(node, keys);
-              assertThat(copy()).as("%s", this).containsExactlyInAnyOrderEntriesOf(stored);
-            });
+        .untilAsserted(() -> {
+          Map<String, Set<String>> stored = bucket.read(node, keys);
+          assertThat(copy()).as("%s", this).containsExactlyInAnyOrderEntriesOf(stored);
+        });
   }
 
   @Override

@@ -91,11 +91,10 @@ class MonitoringTest {
     JVMS.node(3).pause();
     try {
       Waiting.that("a node stores a hint for the paused one")
-          .until(
-              () -> {
-                for (int i = 0; i < 20; i++) client.put(ObjectPath.plain("watched", "k" + i), "v");
-                return !missing(scrape(client)).contains("gramme_hint_bytes");
-              });
+          .until(() -> {
+            for (int i = 0; i < 20; i++) client.put(ObjectPath.plain("watched", "k" + i), "v");
+            return !missing(scrape(client)).contains("gramme_hint_bytes");
+          });
     } finally {
       JVMS.node(3).resume();
     }

@@ -49,9 +49,8 @@ class MovedNodesTest {
     List<NodeProcess> swapped = List.of(start("n1", 4), start("n2", 3));
     awaitTogether(swapped);
     Waiting.that("the node of the other ring is rejected")
-        .until(
-            () ->
-                member(swapped.get(0), "n3").get("remark").toString().contains("of another ring"));
+        .until(() ->
+            member(swapped.get(0), "n3").get("remark").toString().contains("of another ring"));
     assertThat(otherRing.client().get(PATH).status()).isEqualTo(404);
     stop(swapped);
 

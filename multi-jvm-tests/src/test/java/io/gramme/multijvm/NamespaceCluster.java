@@ -162,17 +162,15 @@ final class NamespaceCluster
             .collect(Collectors.joining(",", "{\"members\":[", "]}"));
     NodeProcess first = nodes.get(0);
     Waiting.that("the ring exists")
-        .until(
-            () -> {
-              StoreClient client = first.client();
-              client.send(
-                  client
-                      .request("/admin/ring/create")
-                      .header("Content-Type", "application/json")
-                      .POST(BodyPublishers.ofString(members)));
-              return first.self().get("ring_epoch") instanceof Number epoch
-                  && epoch.longValue() > 0;
-            });
+        .until(() -> {
+          StoreClient client = first.client();
+          client.send(
+              client
+                  .request("/admin/ring/create")
+                  .header("Content-Type", "application/json")
+                  .POST(BodyPublishers.ofString(members)));
+          return first.self().get("ring_epoch") instanceof Number epoch && epoch.longValue() > 0;
+        });
     hasRing = true;
   }
 

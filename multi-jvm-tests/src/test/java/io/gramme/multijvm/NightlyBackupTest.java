@@ -86,9 +86,8 @@ class NightlyBackupTest {
     operator.change(first, "{\"access\":\"enforce\",\"force\":true}");
     for (NodeProcess node : JVMS.all())
       Waiting.that(node + " rejects strangers")
-          .until(
-              () ->
-                  RingUser.unknown(operator.trusted()).get(node, "/admin/backups").status() == 401);
+          .until(() ->
+              RingUser.unknown(operator.trusted()).get(node, "/admin/backups").status() == 401);
   }
 
   private static void schedule(Duration fromNow) {
@@ -99,12 +98,11 @@ class NightlyBackupTest {
   private static void awaitOnlyCompleteRun(List<String> earlier) {
     for (NodeProcess node : JVMS.all())
       Waiting.that(node + " has only a new complete run")
-          .untilAsserted(
-              () ->
-                  assertThat(filesOf(node))
-                      .noneMatch(earlier::contains)
-                      .extracting(name -> name.substring(name.indexOf('Z')))
-                      .containsExactlyInAnyOrder("Z.backup", "Z.complete"));
+          .untilAsserted(() ->
+              assertThat(filesOf(node))
+                  .noneMatch(earlier::contains)
+                  .extracting(name -> name.substring(name.indexOf('Z')))
+                  .containsExactlyInAnyOrder("Z.backup", "Z.complete"));
   }
 
   private static AcknowledgedWrites write() {

@@ -268,12 +268,8 @@ final class NodeProcess {
   /** Waits until all replicas of the node are verified. */
   void awaitVerified() {
     Waiting.that(this + " has verified all replicas")
-        .until(
-            () ->
-                client
-                    .object("/admin/anti-entropy")
-                    .get("pending_repair_starts")
-                    .equals(List.of()));
+        .until(() ->
+            client.object("/admin/anti-entropy").get("pending_repair_starts").equals(List.of()));
   }
 
   /** Waits until the node accepts only peers with a certificate. */
@@ -306,9 +302,8 @@ final class NodeProcess {
   /** Whether the node reaches a peer. */
   boolean reaches(NodeProcess peer) {
     return client.list("/admin/members").stream()
-        .anyMatch(
-            member ->
-                peer.id().equals(member.get("id")) && Boolean.TRUE.equals(member.get("reachable")));
+        .anyMatch(member ->
+            peer.id().equals(member.get("id")) && Boolean.TRUE.equals(member.get("reachable")));
   }
 
   /** The response of {@code /internal/self}. */

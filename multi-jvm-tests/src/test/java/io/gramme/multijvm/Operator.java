@@ -40,12 +40,11 @@ record Operator(NodeProcess node) {
 
   private void assertRefused(String path, String document, String reason) {
     Waiting.that(node + " refuses " + document + ": " + reason)
-        .untilAsserted(
-            () -> {
-              NodeResponse response = node.client().post(path, document);
-              assertThat(response.status()).as("%s", response).isEqualTo(REFUSED);
-              assertThat(response.body()).contains(reason);
-            });
+        .untilAsserted(() -> {
+          NodeResponse response = node.client().post(path, document);
+          assertThat(response.status()).as("%s", response).isEqualTo(REFUSED);
+          assertThat(response.body()).contains(reason);
+        });
   }
 
   /** Stages the leave of a member. */
@@ -65,24 +64,22 @@ record Operator(NodeProcess node) {
 
   private void stage(String change) {
     Waiting.that(node + " stages " + change)
-        .untilAsserted(
-            () -> {
-              NodeResponse response = node.client().post("/admin/ring/changes", change);
-              assertThat(response.status()).as("%s", response).isEqualTo(DONE);
-            });
+        .untilAsserted(() -> {
+          NodeResponse response = node.client().post("/admin/ring/changes", change);
+          assertThat(response.status()).as("%s", response).isEqualTo(DONE);
+        });
   }
 
   /** Commits the staged changes as soon as the plan has no problem. */
   void commit() {
     Waiting.that(node + " commits")
-        .untilAsserted(
-            () -> {
-              Map<String, Object> plan = node.client().object("/admin/plan");
-              assertThat(plan.get("refusals")).isEqualTo(List.of());
-              String document = "{\"plan\":\"" + plan.get("plan") + "\",\"force\":false}";
-              NodeResponse response = node.client().post("/admin/ring/commit", document);
-              assertThat(response.status()).as("%s", response).isEqualTo(DONE);
-            });
+        .untilAsserted(() -> {
+          Map<String, Object> plan = node.client().object("/admin/plan");
+          assertThat(plan.get("refusals")).isEqualTo(List.of());
+          String document = "{\"plan\":\"" + plan.get("plan") + "\",\"force\":false}";
+          NodeResponse response = node.client().post("/admin/ring/commit", document);
+          assertThat(response.status()).as("%s", response).isEqualTo(DONE);
+        });
   }
 
   /** The output of {@code gramme status --cluster}. */

@@ -56,11 +56,10 @@ class OverviewTest {
     List<Long> millis = new ArrayList<>();
     last.pause();
     Waiting.that(last + " is unreachable")
-        .until(
-            () -> {
-              millis.add(((Number) overview().get("took_millis")).longValue());
-              return problem("member_unreachable").isPresent();
-            });
+        .until(() -> {
+          millis.add(((Number) overview().get("took_millis")).longValue());
+          return problem("member_unreachable").isPresent();
+        });
     last.resume();
     JVMS.awaitSettled();
     assertThat(millis).allMatch(each -> each < 1_000);

@@ -152,11 +152,10 @@ class PartitionTest {
     JVMS.network().heal();
     for (NodeProcess node : JVMS.all())
       Waiting.that(node + " has the changes of both sides")
-          .untilAsserted(
-              () ->
-                  assertThat(node.client().object("/admin/users").toString())
-                      .contains("permissions=[get]}], name=kept")
-                      .doesNotContain("name=removed"));
+          .untilAsserted(() ->
+              assertThat(node.client().object("/admin/users").toString())
+                  .contains("permissions=[get]}], name=kept")
+                  .doesNotContain("name=removed"));
     change(first, "users/remove", add.formatted("kept"));
   }
 

@@ -30,13 +30,12 @@ record PatchCorners(NodeProcess node) {
         .complete(node);
     return IntStream.range(0, 2)
         .mapToObj(key -> stored("largest-" + key))
-        .flatMap(
-            key ->
-                List.of(
-                    patch(key, fields('a', 1), "204"),
-                    patch(key, fields('a', 2), "204"),
-                    patch(key, fields('b', 1), "413"))
-                    .stream())
+        .flatMap(key ->
+            List.of(
+                patch(key, fields('a', 1), "204"),
+                patch(key, fields('a', 2), "204"),
+                patch(key, fields('b', 1), "413"))
+                .stream())
         .toList();
   }
 

@@ -59,19 +59,13 @@ final class PowerLoss implements AutoCloseable {
     String json = "{\"props\":{\"gramme_changes\":true" + properties + "}}";
     StoreClient first = ring.node(1).client();
     NodeResponse response =
-        StoreClient.retrying(
-            () ->
-                method.equals("POST")
-                    ? first.post(path, json)
-                    : first.putJson(path + "/props", json));
+        StoreClient.retrying(() ->
+            method.equals("POST") ? first.post(path, json) : first.putJson(path + "/props", json));
     assertThat(response.isAcknowledged()).as("%s", response).isTrue();
     for (StoreClient node : ring.clients())
       Waiting.that(node.address() + " has " + path)
-          .until(
-              () ->
-                  node.send(node.request(path + "/props"))
-                      .body()
-                      .contains("\"gramme_changes\":true"));
+          .until(() ->
+              node.send(node.request(path + "/props")).body().contains("\"gramme_changes\":true"));
   }
 
   /** Starts the clients, and waits until each has had some success. */
@@ -135,14 +129,13 @@ final class PowerLoss implements AutoCloseable {
     ring.all().forEach(node -> node.machine().stall());
     CompletableFuture<Boolean> result = new CompletableFuture<>();
     Thread client =
-        new Thread(
-            () -> {
-              try {
-                result.complete(request.call());
-              } catch (Exception e) {
-                result.complete(false);
-              }
-            });
+        new Thread(() -> {
+          try {
+            result.complete(request.call());
+          } catch (Exception e) {
+            result.complete(false);
+          }
+        });
     client.start();
     boolean hasSucceeded =
         result.copy().completeOnTimeout(false, patience.toMillis(), TimeUnit.MILLISECONDS).join();

@@ -67,20 +67,18 @@ final class PrefixProxy implements AutoCloseable {
                   BodyPublishers.ofByteArray(exchange.getRequestBody().readAllBytes()));
       exchange
           .getRequestHeaders()
-          .forEach(
-              (name, texts) -> {
-                if (!OWN.contains(name.toLowerCase(Locale.ROOT)))
-                  texts.forEach(text -> request.header(name, text));
-              });
+          .forEach((name, texts) -> {
+            if (!OWN.contains(name.toLowerCase(Locale.ROOT)))
+              texts.forEach(text -> request.header(name, text));
+          });
       HttpResponse<byte[]> response = client.send(request.build(), BodyHandlers.ofByteArray());
       response
           .headers()
           .map()
-          .forEach(
-              (name, texts) -> {
-                if (!OWN.contains(name.toLowerCase(Locale.ROOT)))
-                  exchange.getResponseHeaders().put(name, texts);
-              });
+          .forEach((name, texts) -> {
+            if (!OWN.contains(name.toLowerCase(Locale.ROOT)))
+              exchange.getResponseHeaders().put(name, texts);
+          });
       byte[] body = response.body();
       exchange.sendResponseHeaders(response.statusCode(), body.length == 0 ? -1 : body.length);
       exchange.getResponseBody().write(body);

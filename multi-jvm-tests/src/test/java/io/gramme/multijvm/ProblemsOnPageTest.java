@@ -132,10 +132,9 @@ class ProblemsOnPageTest {
     JVMS.addMember(joining);
     browser.awaitText("being transferred to n4.", "joining", "n4 has received", " left");
     Waiting.that("the command shows the time left")
-        .untilAsserted(
-            () ->
-                assertThat(operator.clusterStatus())
-                    .containsPattern("n4 has received .* of .*, about .* left"));
+        .untilAsserted(() ->
+            assertThat(operator.clusterStatus())
+                .containsPattern("n4 has received .* of .*, about .* left"));
     browser.element(".transfer summary").click();
     browser.awaitText("fetching");
     browser.savePictures("joining");

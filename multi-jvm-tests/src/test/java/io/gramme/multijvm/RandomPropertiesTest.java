@@ -58,14 +58,13 @@ class RandomPropertiesTest {
   /** Only the route of imports stores unknown properties. */
   private static NodeResponse send(NodeProcess node, String bucket, String document) {
     String name = Base64.getUrlEncoder().withoutPadding().encodeToString(bucket.getBytes(UTF_8));
-    return StoreClient.retrying(
-        () ->
-            node.client()
-                .send(
-                    node.client()
-                        .request("/admin/restore/properties?type=default&bucket=" + name)
-                        .header("Content-Type", "application/json")
-                        .PUT(BodyPublishers.ofString(document))));
+    return StoreClient.retrying(() ->
+        node.client()
+            .send(
+                node.client()
+                    .request("/admin/restore/properties?type=default&bucket=" + name)
+                    .header("Content-Type", "application/json")
+                    .PUT(BodyPublishers.ofString(document))));
   }
 
   private void checkEverywhere() throws IOException {
@@ -74,11 +73,10 @@ class RandomPropertiesTest {
       for (Map.Entry<String, JsonNode> each : accepted.entrySet()) {
         JsonNode shown = properties(node, each.getKey());
         sent(each.getValue())
-            .forEachEntry(
-                (name, value) ->
-                    assertThat(shown.path(name))
-                        .as("seed %d: %s at %s", seed, each, node)
-                        .isEqualTo(value.equals(REMOVAL) ? defaults.path(name) : value));
+            .forEachEntry((name, value) ->
+                assertThat(shown.path(name))
+                    .as("seed %d: %s at %s", seed, each, node)
+                    .isEqualTo(value.equals(REMOVAL) ? defaults.path(name) : value));
       }
   }
 

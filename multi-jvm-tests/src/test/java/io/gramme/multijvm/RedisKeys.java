@@ -31,11 +31,10 @@ final class RedisKeys {
     for (int i = 0; i < KEYS; i++) {
       String name = "visits-" + i;
       Waiting.that("the port increments " + name)
-          .untilAsserted(
-              () -> {
-                assertThat(redis.cli("SET", name, "" + start, "EX", "3600")).isEqualTo("OK");
-                assertThat(redis.cli("INCR", name)).isEqualTo(next);
-              });
+          .untilAsserted(() -> {
+            assertThat(redis.cli("SET", name, "" + start, "EX", "3600")).isEqualTo("OK");
+            assertThat(redis.cli("INCR", name)).isEqualTo(next);
+          });
       String path = "/types/redis/buckets/db0/keys/" + name;
       assertThat(StoreClient.retrying(() -> other.send(other.request(path))).body())
           .isEqualTo(next);
@@ -61,12 +60,11 @@ final class RedisKeys {
 
   private static long increment(StoreClient node) {
     NodeResponse response =
-        ConditionalClient.untilDecided(
-            () ->
-                node.send(
-                    node.request("/types/redis/buckets/db0/keys/all-visits")
-                        .header("Content-Type", "application/vnd.gramme.increment")
-                        .method("PATCH", BodyPublishers.ofString("1"))));
+        ConditionalClient.untilDecided(() ->
+            node.send(
+                node.request("/types/redis/buckets/db0/keys/all-visits")
+                    .header("Content-Type", "application/vnd.gramme.increment")
+                    .method("PATCH", BodyPublishers.ofString("1"))));
     assertThat(response.status()).as("%s", response).isIn(200, 503);
     return response.status() == 200 ? Long.parseLong(response.body().strip()) : UNKNOWN;
   }

@@ -106,11 +106,9 @@ final class RedisLauncherTest {
         INSTALLED.resolve("setup.conf"), "buckets.\"redis/db0\".gramme_changes = true");
     done("rm -f foreground.log; " + run + " >foreground.log 2>&1 &");
     Waiting.that("the set-up ends")
-        .until(
-            () ->
-                type("grep -q 'matches the file' foreground.log && test ! -e run/applying")
-                        .exitCode()
-                    == 0);
+        .until(() ->
+            type("grep -q 'matches the file' foreground.log && test ! -e run/applying").exitCode()
+                == 0);
     assertThat(done("scripts/gramme props --type redis db0")).contains("gramme_changes: true");
   }
 

@@ -28,11 +28,10 @@ record Replicas(List<NodeProcess> nodes) {
     Set<ObjectPath> unequal = new HashSet<>(paths);
     try {
       Waiting.that("the replicas of " + paths.size() + " keys are equal")
-          .until(
-              () -> {
-                unequal.removeAll(equal(unequal));
-                return unequal.isEmpty();
-              });
+          .until(() -> {
+            unequal.removeAll(equal(unequal));
+            return unequal.isEmpty();
+          });
     } catch (ConditionTimeoutException e) {
       throw new AssertionError(
           unequal.size()
@@ -55,11 +54,10 @@ record Replicas(List<NodeProcess> nodes) {
   void awaitOnlyOnPrimaries(Collection<ObjectPath> paths) {
     Set<ObjectPath> scattered = new HashSet<>(paths);
     Waiting.that("only primaries store " + paths.size() + " keys")
-        .untilAsserted(
-            () -> {
-              scattered.removeAll(pathsOnExtraReplicas(scattered));
-              assertThat(scattered.stream().limit(2).map(this::extraReplicas)).isEmpty();
-            });
+        .untilAsserted(() -> {
+          scattered.removeAll(pathsOnExtraReplicas(scattered));
+          assertThat(scattered.stream().limit(2).map(this::extraReplicas)).isEmpty();
+        });
   }
 
   private Set<ObjectPath> pathsOnExtraReplicas(Set<ObjectPath> paths) {

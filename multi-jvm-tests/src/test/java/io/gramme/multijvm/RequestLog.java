@@ -91,11 +91,10 @@ final class RequestLog {
       long end = i + 1 < phases.size() ? phases.get(i + 1).startNanos() : System.nanoTime();
       for (String group : groups) {
         List<Entry> asked =
-            select(
-                entry ->
-                    entry.group().equals(group)
-                        && entry.startNanos() - phase.startNanos() >= 0
-                        && entry.startNanos() - end < 0);
+            select(entry ->
+                entry.group().equals(group)
+                    && entry.startNanos() - phase.startNanos() >= 0
+                    && entry.startNanos() - end < 0);
         if (!asked.isEmpty()) lines.add(line(phase, group, asked));
       }
     }

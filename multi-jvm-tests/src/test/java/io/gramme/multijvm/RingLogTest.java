@@ -30,11 +30,10 @@ class RingLogTest {
     second.kill();
     awaitLogged("WARN .* n2 is unreachable");
     Waiting.that(first + " stores a hint")
-        .until(
-            () -> {
-              first.client().put(ObjectPath.plain("carts", "ann"), "milk");
-              return first.metric("gramme_hints") > 0;
-            });
+        .until(() -> {
+          first.client().put(ObjectPath.plain("carts", "ann"), "milk");
+          return first.metric("gramme_hints") > 0;
+        });
     JVMS.startAll();
     awaitLogged("n2 (is reachable again after|has been reachable for) ");
     awaitLogged("(n2|It) has restarted");

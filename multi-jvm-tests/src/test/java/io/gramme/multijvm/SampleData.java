@@ -60,13 +60,10 @@ final class SampleData {
   /** Asserts that a node returns the same objects as the writer, from all replicas. */
   void assertReadAt(NodeProcess reader) {
     StoreClient client = reader.client();
-    objects.forEach(
-        (path, written) ->
-            Waiting.that(reader + " returns the value of " + path)
-                .untilAsserted(
-                    () ->
-                        assertThat(StoredObject.read(client, path.with("r", "all")))
-                            .isEqualTo(written)));
+    objects.forEach((path, written) ->
+        Waiting.that(reader + " returns the value of " + path)
+            .untilAsserted(() ->
+                assertThat(StoredObject.read(client, path.with("r", "all"))).isEqualTo(written)));
     for (ObjectPath path : deleted)
       assertThat(client.get(path).status()).as("%s at %s", path, reader).isEqualTo(NOT_FOUND);
     assertThat(client.object(path("/props")).get("props"))

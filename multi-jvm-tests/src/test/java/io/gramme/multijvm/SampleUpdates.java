@@ -44,15 +44,13 @@ final class SampleUpdates {
 
   private void createType(String kind, String properties, List<NodeProcess> nodes) {
     Waiting.that("all members support the type " + type(kind))
-        .untilAsserted(
-            () -> {
-              NodeResponse created =
-                  nodes.get(0).client().post(type(kind), "{\"props\":{" + properties + "}}");
-              // An earlier request can have created it, although a member confirmed too late.
-              assertThat(created)
-                  .matches(
-                      it -> it.status() == DONE || it.body().contains("the bucket type exists"));
-            });
+        .untilAsserted(() -> {
+          NodeResponse created =
+              nodes.get(0).client().post(type(kind), "{\"props\":{" + properties + "}}");
+          // An earlier request can have created it, although a member confirmed too late.
+          assertThat(created)
+              .matches(it -> it.status() == DONE || it.body().contains("the bucket type exists"));
+        });
     for (NodeProcess node : nodes)
       Waiting.that(node + " has the type " + type(kind))
           .until(() -> node.client().object(type(kind) + "/props").containsKey("props"));
@@ -82,10 +80,9 @@ final class SampleUpdates {
   /** Asserts that a client reads the values of the last round. */
   void assertReadBy(StoreClient client) {
     Waiting.that(client.address() + " returns round " + rounds + " of " + name)
-        .untilAsserted(
-            () -> {
-              for (int key = 0; key < KEYS; key++) assertRead(client, key);
-            });
+        .untilAsserted(() -> {
+          for (int key = 0; key < KEYS; key++) assertRead(client, key);
+        });
   }
 
   private void assertRead(StoreClient client, int key) {

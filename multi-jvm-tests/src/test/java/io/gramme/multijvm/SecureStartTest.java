@@ -133,10 +133,9 @@ class SecureStartTest {
 
     HOSTS.typed(3, GRAMME + "start --no-wait");
     Waiting.that("n3 names the remedy")
-        .untilAsserted(
-            () ->
-                assertThat(HOSTS.type(3, GRAMME + "status").text())
-                    .contains("a rotation that it has missed", "gramme join TOKEN"));
+        .untilAsserted(() ->
+            assertThat(HOSTS.type(3, GRAMME + "status").text())
+                .contains("a rotation that it has missed", "gramme join TOKEN"));
     HOSTS.typed(3, GRAMME + "join " + newToken());
     HOSTS.await(3, HEALTHY);
   }

@@ -81,12 +81,10 @@ class SecurityTest {
   private static void change(String level) {
     StoreClient operator = JVMS.node(1).client();
     Waiting.that("the level is " + level)
-        .untilAsserted(
-            () -> {
-              NodeResponse response =
-                  operator.post("/admin/security", "{\"nodes\":\"" + level + "\"}");
-              assertThat(response.status()).as("%s", response).isEqualTo(200);
-            });
+        .untilAsserted(() -> {
+          NodeResponse response = operator.post("/admin/security", "{\"nodes\":\"" + level + "\"}");
+          assertThat(response.status()).as("%s", response).isEqualTo(200);
+        });
     for (NodeProcess node : JVMS.all())
       assertThat(node.tls("level")).as("%s", node).isEqualTo(level);
   }

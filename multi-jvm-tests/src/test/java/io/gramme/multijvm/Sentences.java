@@ -136,20 +136,17 @@ final class Sentences {
   Set<String> awaitTrue(NodeProcess node, String problem) {
     Set<String> observed = new TreeSet<>();
     Waiting.that(node + " states what its clients receive")
-        .untilAsserted(
-            () -> {
-              Map<String, Object> overview = node.client().object(OVERVIEW);
-              if (!problem.isEmpty()) assertThat(overview.toString()).contains("kind=" + problem);
-              Set<String> stated = stated(overview);
-              observed.clear();
-              keys.forEach(
-                  (bucket, some) -> observe(node.client(), bucket, some, stated, observed));
-              assertThat(stated).as("%s", overview.get("problems")).isEqualTo(observed);
-              assertThat(FAILING.matcher(overview.get("headline").toString()).find())
-                  .isEqualTo(!observed.isEmpty());
-              if (!observed.isEmpty())
-                assertThat(overview.toString()).doesNotContain("not affected");
-            });
+        .untilAsserted(() -> {
+          Map<String, Object> overview = node.client().object(OVERVIEW);
+          if (!problem.isEmpty()) assertThat(overview.toString()).contains("kind=" + problem);
+          Set<String> stated = stated(overview);
+          observed.clear();
+          keys.forEach((bucket, some) -> observe(node.client(), bucket, some, stated, observed));
+          assertThat(stated).as("%s", overview.get("problems")).isEqualTo(observed);
+          assertThat(FAILING.matcher(overview.get("headline").toString()).find())
+              .isEqualTo(!observed.isEmpty());
+          if (!observed.isEmpty()) assertThat(overview.toString()).doesNotContain("not affected");
+        });
     return observed;
   }
 

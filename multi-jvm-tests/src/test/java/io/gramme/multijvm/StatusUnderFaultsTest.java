@@ -68,10 +68,9 @@ class StatusUnderFaultsTest {
     fourth.configure("gramme.storage.min-free-bytes = " + (diskBytes - 1));
     fourth.start();
     Waiting.that("four nodes reach each other")
-        .until(
-            () ->
-                Stream.of(first, fourth, fifth)
-                    .allMatch(node -> Jvms.reaches(node, Set.of("n1", "n2", "n4", "n5"))));
+        .until(() ->
+            Stream.of(first, fourth, fifth)
+                .allMatch(node -> Jvms.reaches(node, Set.of("n1", "n2", "n4", "n5"))));
     fourth.awaitServing();
     fifth.awaitServing();
     assertThat(sentences.awaitTrue(first, "partitions_unverified"))

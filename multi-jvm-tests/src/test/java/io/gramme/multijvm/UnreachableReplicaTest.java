@@ -167,13 +167,12 @@ class UnreachableReplicaTest {
   /** Waits until a node has rejected a number of reap rounds, because a member is unreachable. */
   private static void awaitReapBlocked(NodeProcess node) {
     Waiting.that(node + " rejects reap rounds")
-        .until(
-            () -> {
-              Map<?, ?> seen =
-                  (Map<?, ?>) node.client().object("/admin/anti-entropy").get("tombstones");
-              return ((Number) seen.get("rounds_blocked")).intValue() >= SOME / 3
-                  && "member_unreachable".equals(seen.get("last_block_reason"));
-            });
+        .until(() -> {
+          Map<?, ?> seen =
+              (Map<?, ?>) node.client().object("/admin/anti-entropy").get("tombstones");
+          return ((Number) seen.get("rounds_blocked")).intValue() >= SOME / 3
+              && "member_unreachable".equals(seen.get("last_block_reason"));
+        });
   }
 
   private static List<ObjectPath> paths(String bucket) {

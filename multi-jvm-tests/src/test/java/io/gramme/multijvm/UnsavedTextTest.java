@@ -132,13 +132,12 @@ class UnsavedTextTest extends InBrowser {
     openData(key);
     browser.awaitText("Download");
     Waiting.that("the editor opens before the key expires")
-        .until(
-            () -> {
-              store(key, JSON, "1", "X-Gramme-Expires-In", "2");
-              browser.click("Edit");
-              Waiting.that("Edit has a result").until(() -> browser.count(".working") == 0);
-              return browser.count("textarea") > 0;
-            });
+        .until(() -> {
+          store(key, JSON, "1", "X-Gramme-Expires-In", "2");
+          browser.click("Edit");
+          Waiting.that("Edit has a result").until(() -> browser.count(".working") == 0);
+          return browser.count("textarea") > 0;
+        });
     browser.type("Value", "200");
     Waiting.that("the key has expired").until(() -> stored(key).status() == 404);
     browser.click("Save");

@@ -294,10 +294,9 @@ class UpgradeTest {
   private void awaitAllMembers(NodeProcess node) {
     StoreClient client = operator.at(node);
     Waiting.that(node + " reaches all members")
-        .untilAsserted(
-            () ->
-                assertThat(client.list("/admin/members"))
-                    .allMatch(member -> Boolean.TRUE.equals(member.get("reachable"))));
+        .untilAsserted(() ->
+            assertThat(client.list("/admin/members"))
+                .allMatch(member -> Boolean.TRUE.equals(member.get("reachable"))));
   }
 
   private void assertEnforces(NodeProcess node) {

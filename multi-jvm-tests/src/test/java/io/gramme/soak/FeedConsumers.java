@@ -50,13 +50,12 @@ final class FeedConsumers implements AutoCloseable {
     stop = end;
     for (FeedConsumer consumer : consumers) {
       SplittableRandom own = random.split();
-      start(
-          () -> {
-            while (!end.await(own.nextInt(MAX_PAUSE_MILLIS), TimeUnit.MILLISECONDS)) {
-              int maxKeys = PAGE_KEYS.get(own.nextInt(PAGE_KEYS.size()));
-              consumer.advance(targets, maxKeys, own.nextBoolean() ? WAIT_MILLIS : 0);
-            }
-          });
+      start(() -> {
+        while (!end.await(own.nextInt(MAX_PAUSE_MILLIS), TimeUnit.MILLISECONDS)) {
+          int maxKeys = PAGE_KEYS.get(own.nextInt(PAGE_KEYS.size()));
+          consumer.advance(targets, maxKeys, own.nextBoolean() ? WAIT_MILLIS : 0);
+        }
+      });
     }
   }
 
@@ -83,11 +82,10 @@ final class FeedConsumers implements AutoCloseable {
 
   private void start(Task task) {
     running.add(
-        threads.submit(
-            () -> {
-              task.run();
-              return null;
-            }));
+        threads.submit(() -> {
+          task.run();
+          return null;
+        }));
   }
 
   private void awaitAll() throws InterruptedException {

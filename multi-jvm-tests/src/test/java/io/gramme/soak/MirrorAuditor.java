@@ -28,10 +28,9 @@ record MirrorAuditor(FeedConsumer consumer, List<Integer> members, HistoryFile h
   void audit(Map<Key, Content> audited, List<Key> unread) throws InterruptedException {
     long beginMicros = history.nowMicros();
     Map<String, Content> bucket = new TreeMap<>();
-    audited.forEach(
-        (key, content) -> {
-          if (consumer.feed().contains(key)) bucket.put(key.name(), content);
-        });
+    audited.forEach((key, content) -> {
+      if (consumer.feed().contains(key)) bucket.put(key.name(), content);
+    });
     read(unread.stream().filter(consumer.feed()::contains).map(Key::name).toList(), bucket);
     consumer.catchUp(members);
     // A lease can end, and a write without a response can take effect, after the read of its key.

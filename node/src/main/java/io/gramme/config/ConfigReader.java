@@ -165,15 +165,14 @@ public record ConfigReader(Config config, String name) {
     return Arrays.stream(type.getEnumConstants())
         .filter(each -> each.name().equals(wanted))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new SettingRefusedException(
-                    full(path)
-                        + " = "
-                        + new Excerpt(text)
-                        + origin(path)
-                        + " is not one of "
-                        + names(type)));
+        .orElseThrow(() ->
+            new SettingRefusedException(
+                full(path)
+                    + " = "
+                    + new Excerpt(text)
+                    + origin(path)
+                    + " is not one of "
+                    + names(type)));
   }
 
   private static String names(Class<? extends Enum<?>> type) {

@@ -79,11 +79,10 @@ public record FrameSize(long bytes, Optional<String> warning) {
   private static Content largest(ConfigReader reader) {
     return Stream.of("limits.object-bytes", "http.max-value-bytes", "http.max-properties-bytes")
         .filter(reader::has)
-        .map(
-            path ->
-                new Content(
-                    SettingValue.of(reader.config(), reader.full(path)),
-                    reader.bytes(path, 0, Long.MAX_VALUE)))
+        .map(path ->
+            new Content(
+                SettingValue.of(reader.config(), reader.full(path)),
+                reader.bytes(path, 0, Long.MAX_VALUE)))
         .max(Comparator.comparingLong(Content::bytes))
         .orElseThrow();
   }

@@ -48,12 +48,11 @@ public record HeapFraction(int part) {
     long heap = Runtime.getRuntime().maxMemory();
     return LIMITS.stream()
         .filter(path -> !reader.isAuto(path) && reader.positiveBytes(path) > heap)
-        .map(
-            path ->
-                reader.stated(path)
-                    + " is above the largest heap, "
-                    + heap
-                    + " bytes: the node can run out of memory. Lower it, or raise -Xmx")
+        .map(path ->
+            reader.stated(path)
+                + " is above the largest heap, "
+                + heap
+                + " bytes: the node can run out of memory. Lower it, or raise -Xmx")
         .toList();
   }
 

@@ -60,19 +60,17 @@ record PathSettings(ConfigReader reader) {
     return ConfigFile.nameIn(reader.config().getValue(reader.full(DATA)).origin())
         .filter(
             file -> TextFile.read(Path.of(file)).content().text().matches("(?s)[^\\n]*\\r[^\\n].*"))
-        .map(
-            file ->
-                "%s is a new directory, and %s has the data of a node. Earlier versions ignore a file with CR as line end"
-                    .formatted(reader.stated(DATA), standard.toAbsolutePath()));
+        .map(file ->
+            "%s is a new directory, and %s has the data of a node. Earlier versions ignore a file with CR as line end"
+                .formatted(reader.stated(DATA), standard.toAbsolutePath()));
   }
 
   private Optional<String> mistyped(String name) {
     return typed(name)
         .mistake()
-        .map(
-            advice ->
-                "%s is the directory %s; %s. Stop the node and move the directory first"
-                    .formatted(reader.stated(name), typed(name).literal(), advice));
+        .map(advice ->
+            "%s is the directory %s; %s. Stop the node and move the directory first"
+                .formatted(reader.stated(name), typed(name).literal(), advice));
   }
 
   private Optional<String> newInInstallation(String name) {

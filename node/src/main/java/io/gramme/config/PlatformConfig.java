@@ -42,13 +42,10 @@ record PlatformConfig(Config config, Config defaults) {
    */
   Stream<SettingValue> own() {
     return BLOCKS.stream()
-        .flatMap(
-            block ->
-                config.getConfig(block).entrySet().stream()
-                    .map(
-                        each ->
-                            new SettingValue(
-                                block + "." + each.getKey(), Optional.of(each.getValue()))))
+        .flatMap(block ->
+            config.getConfig(block).entrySet().stream()
+                .map(each ->
+                    new SettingValue(block + "." + each.getKey(), Optional.of(each.getValue()))))
         .filter(each -> !each.value().equals(standard(each.name())))
         .sorted(
             Comparator.comparingInt((SettingValue each) -> each.name().length())

@@ -95,13 +95,12 @@ record SettingNames(ConfigObject known) {
 
   private static Stream<String> names(String block, ConfigObject settings) {
     return settings.entrySet().stream()
-        .flatMap(
-            each -> {
-              String name = joined(block, each.getKey());
-              return each.getValue() instanceof ConfigObject inner && !FREE.contains(name)
-                  ? names(name, inner)
-                  : Stream.of(name);
-            });
+        .flatMap(each -> {
+          String name = joined(block, each.getKey());
+          return each.getValue() instanceof ConfigObject inner && !FREE.contains(name)
+              ? names(name, inner)
+              : Stream.of(name);
+        });
   }
 
   private static String joined(String block, String key) {

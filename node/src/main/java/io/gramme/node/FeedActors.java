@@ -73,10 +73,9 @@ final class FeedActors {
             dependencies.settings().requests().timeout(),
             dependencies.settings().repair().tombstones().reapDelay(),
             new HeapFraction(16).ofThisProcess());
-    return Behaviors.setup(
-        context -> {
-          started = Optional.of(context.getSelf());
-          return FeedCoordinator.create(parts);
-        });
+    return Behaviors.setup(context -> {
+      started = Optional.of(context.getSelf());
+      return FeedCoordinator.create(parts);
+    });
   }
 }

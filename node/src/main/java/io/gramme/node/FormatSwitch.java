@@ -46,16 +46,14 @@ final class FormatSwitch implements FirstHorizon {
 
   /** The actor that repeats {@link #check} until the switch. It needs a blocking dispatcher. */
   Behavior<?> checks() {
-    return Behaviors.<CheckDue>withTimers(
-        timers -> {
-          timers.startTimerWithFixedDelay(new CheckDue(), CHECK_EVERY);
-          return Behaviors.receiveMessage(
-              due -> {
-                check();
-                if (horizon.isPresent()) timers.cancelAll();
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.<CheckDue>withTimers(timers -> {
+      timers.startTimerWithFixedDelay(new CheckDue(), CHECK_EVERY);
+      return Behaviors.receiveMessage(due -> {
+        check();
+        if (horizon.isPresent()) timers.cancelAll();
+        return Behaviors.same();
+      });
+    });
   }
 
   /** Switches if the ring allows it. Only then does the call wait for the disk. */

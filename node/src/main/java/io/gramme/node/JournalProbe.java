@@ -34,27 +34,25 @@ final class JournalProbe extends EventSourcedBehavior<Void, String, String> {
    * @param isRead completes when the journal was read, or with the exception that prevents it
    */
   static Behavior<Logging.Error> create(CompletableFuture<Void> isRead) {
-    return Behaviors.setup(
-        context -> {
-          Adapter.toClassic(context.getSystem())
-              .eventStream()
-              .subscribe(Adapter.toClassic(context.getSelf()), Logging.Error.class);
-          context.watch(context.spawn(new JournalProbe(isRead), "journal"));
-          return Behaviors.receive(Logging.Error.class)
-              .onAnyMessage(
-                  error -> {
-                    CompletableFuture.delayedExecutor(SECONDS_AFTER_ERROR, TimeUnit.SECONDS)
-                        .execute(() -> isRead.completeExceptionally(error.cause()));
-                    return Behaviors.same();
-                  })
-              .onSignal(
-                  ChildFailed.class,
-                  failed -> {
-                    isRead.completeExceptionally(failed.cause());
-                    return Behaviors.same();
-                  })
-              .build();
-        });
+    return Behaviors.setup(context -> {
+      Adapter.toClassic(context.getSystem())
+          .eventStream()
+          .subscribe(Adapter.toClassic(context.getSelf()), Logging.Error.class);
+      context.watch(context.spawn(new JournalProbe(isRead), "journal"));
+      return Behaviors.receive(Logging.Error.class)
+          .onAnyMessage(error -> {
+            CompletableFuture.delayedExecutor(SECONDS_AFTER_ERROR, TimeUnit.SECONDS)
+                .execute(() -> isRead.completeExceptionally(error.cause()));
+            return Behaviors.same();
+          })
+          .onSignal(
+              ChildFailed.class,
+              failed -> {
+                isRead.completeExceptionally(failed.cause());
+                return Behaviors.same();
+              })
+          .build();
+    });
   }
 
   @Override

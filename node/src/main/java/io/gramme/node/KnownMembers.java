@@ -18,9 +18,8 @@ record KnownMembers(NodeView view) implements NodeTls.Membership {
   @Override
   public boolean isAccepted(NodeId node) {
     return view.ring()
-        .map(
-            ring ->
-                ring.participants().contains(node) || view.state().addresses().of(node).isPresent())
+        .map(ring ->
+            ring.participants().contains(node) || view.state().addresses().of(node).isPresent())
         .orElse(true);
   }
 

@@ -265,14 +265,13 @@ public final class Node {
   public CompletionStage<StopReason> whenEnded() {
     return system
         .getWhenTerminated()
-        .thenApply(
-            done -> {
-              services.close();
-              journal.onClosed();
-              hints.close();
-              directory.close();
-              return reason.get();
-            });
+        .thenApply(done -> {
+          services.close();
+          journal.onClosed();
+          hints.close();
+          directory.close();
+          return reason.get();
+        });
   }
 
   /** Whether the actors stop only to start again. */

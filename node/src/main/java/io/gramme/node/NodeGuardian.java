@@ -167,15 +167,14 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   private boolean isPartitioned;
 
   static Behavior<Command> create(Dependencies dependencies) {
-    return Behaviors.setup(
-        context -> {
-          try {
-            return new NodeGuardian(context, dependencies);
-          } catch (RuntimeException e) {
-            dependencies.started().completeExceptionally(e);
-            throw e;
-          }
-        });
+    return Behaviors.setup(context -> {
+      try {
+        return new NodeGuardian(context, dependencies);
+      } catch (RuntimeException e) {
+        dependencies.started().completeExceptionally(e);
+        throw e;
+      }
+    });
   }
 
   private NodeGuardian(ActorContext<Command> context, Dependencies dependencies) {

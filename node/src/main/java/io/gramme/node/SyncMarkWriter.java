@@ -35,11 +35,10 @@ final class SyncMarkWriter extends AbstractBehavior<SyncMarkWriter.Command> {
   private static final Duration STORE_EVERY = Duration.ofSeconds(1);
 
   static Behavior<Command> create(Dependencies dependencies) {
-    return Behaviors.withTimers(
-        timers -> {
-          timers.startTimerWithFixedDelay(new StoreDue(), STORE_EVERY);
-          return Behaviors.setup(context -> new SyncMarkWriter(context, dependencies));
-        });
+    return Behaviors.withTimers(timers -> {
+      timers.startTimerWithFixedDelay(new StoreDue(), STORE_EVERY);
+      return Behaviors.setup(context -> new SyncMarkWriter(context, dependencies));
+    });
   }
 
   private final Dependencies dependencies;

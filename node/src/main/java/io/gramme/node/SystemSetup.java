@@ -37,11 +37,10 @@ final class SystemSetup {
   static ActorSystemSetup of(
       Config config, NodeSettings settings, DataDirectory directory, Optional<NodeTls> tls) {
     Config own = configured(config, settings, directory);
-    return tls.map(
-            it ->
-                ActorSystemSetup.create(
-                    BootstrapSetup.create(ENCRYPTED.withFallback(own)),
-                    SSLEngineProviderSetup.create(system -> new ArteryEngines(it))))
+    return tls.map(it ->
+            ActorSystemSetup.create(
+                BootstrapSetup.create(ENCRYPTED.withFallback(own)),
+                SSLEngineProviderSetup.create(system -> new ArteryEngines(it))))
         .orElseGet(() -> ActorSystemSetup.create(BootstrapSetup.create(own)));
   }
 

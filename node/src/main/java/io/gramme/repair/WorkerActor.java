@@ -52,10 +52,9 @@ public final class WorkerActor<W extends Worker> extends AbstractBehavior<Worker
 
   public static <W extends Worker> Behavior<InputDue<W>> create(
       Dependencies dependencies, Function<Host, W> newWorker) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new WorkerActor<>(context, timers, dependencies, newWorker)));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(
+            timers -> new WorkerActor<>(context, timers, dependencies, newWorker)));
   }
 
   private WorkerActor(

@@ -20,9 +20,7 @@ public record Introduction(
   public static Optional<Introduction> of(NodeSelf node) {
     if (node.ringEpoch().isEmpty()) return Optional.empty();
     return NodeDescriptor.of(node.identity())
-        .map(
-            it ->
-                new Introduction(
-                    it, node.ringEpoch().get(), FormatVersions.of(node), node.version()));
+        .map(it ->
+            new Introduction(it, node.ringEpoch().get(), FormatVersions.of(node), node.version()));
   }
 }

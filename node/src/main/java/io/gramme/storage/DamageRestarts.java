@@ -28,9 +28,8 @@ public record DamageRestarts(Path root) {
     DurableFile file = new DurableFile(root.resolve("damage-restarts"));
     List<String> recent = new ArrayList<>();
     if (file.exists()) recent.addAll(file.text().lines().toList());
-    recent.removeIf(
-        line ->
-            !line.matches("\\d{1,18}") || Math.abs(nowMillis - Long.parseLong(line)) >= DAY_MILLIS);
+    recent.removeIf(line ->
+        !line.matches("\\d{1,18}") || Math.abs(nowMillis - Long.parseLong(line)) >= DAY_MILLIS);
     if (recent.size() >= MAX_PER_DAY) return false;
     recent.add(Long.toString(nowMillis));
     file.replace(String.join("\n", recent) + "\n");

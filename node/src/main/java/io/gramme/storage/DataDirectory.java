@@ -362,10 +362,9 @@ public final class DataDirectory implements AutoCloseable {
   public int partitionsWithIncompleteIndexes() {
     return (int)
         stores.entrySet().stream()
-            .filter(
-                each ->
-                    each.getValue().indexState() == IndexState.INCOMPLETE
-                        || terms.declared().isBuilding(each.getKey()))
+            .filter(each ->
+                each.getValue().indexState() == IndexState.INCOMPLETE
+                    || terms.declared().isBuilding(each.getKey()))
             .count();
   }
 

@@ -262,11 +262,10 @@ class ArchitectureTest {
         for (Class<?> command : commands) {
           boolean isHandled =
               actor.getMethods().stream()
-                  .anyMatch(
-                      method ->
-                          method.getName().equals("on" + command.getSimpleName())
-                              && method.getRawParameterTypes().stream()
-                                  .anyMatch(type -> type.isEquivalentTo(command)));
+                  .anyMatch(method ->
+                      method.getName().equals("on" + command.getSimpleName())
+                          && method.getRawParameterTypes().stream()
+                              .anyMatch(type -> type.isEquivalentTo(command)));
           events.add(
               new SimpleConditionEvent(
                   actor,

@@ -43,12 +43,11 @@ class LevelJournalTest {
     LevelJournal journal = journalOf(ref);
     TestKit kit = new TestKit(system);
     kit.watch(ref);
-    journal.withIterator(
-        entries -> {
-          system.stop(ref);
-          kit.expectNoMessage(Duration.ofMillis(500));
-          return entries.hasNext();
-        });
+    journal.withIterator(entries -> {
+      system.stop(ref);
+      kit.expectNoMessage(Duration.ofMillis(500));
+      return entries.hasNext();
+    });
     kit.expectTerminated(LONG, ref);
     assertThatThrownBy(() -> journal.withIterator(DBIterator::hasNext))
         .isInstanceOf(StorageClosedException.class);

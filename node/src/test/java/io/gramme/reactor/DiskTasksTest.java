@@ -116,12 +116,11 @@ class DiskTasksTest {
   void runsTaskThatReplacedThreadSubmits() {
     var begun = new CompletableFuture<Thread>();
     var response = new CompletableFuture<Thread>();
-    submit(
-        () -> {
-          reporting(begun).run();
-          disk.join();
-          reactor.execute(reporting(response));
-        });
+    submit(() -> {
+      reporting(begun).run();
+      disk.join();
+      reactor.execute(reporting(response));
+    });
     result(begun);
     checkAfter(DiskTasks.MIN_CHECK_INTERVAL);
     checkAfter(DiskTasks.MIN_CHECK_INTERVAL);
@@ -161,11 +160,10 @@ class DiskTasksTest {
           reporting(begun).run();
           disk.join();
         };
-    submit(
-        () -> {
-          reactor.execute(reporting(queued));
-          DiskTasks.afterQueuedTasks().orElseThrow().execute(hanging);
-        });
+    submit(() -> {
+      reactor.execute(reporting(queued));
+      DiskTasks.afterQueuedTasks().orElseThrow().execute(hanging);
+    });
     assertThat(result(begun)).isSameAs(result(queued));
     var heartbeat = new CompletableFuture<Thread>();
     reactor.execute(reporting(heartbeat));
@@ -179,15 +177,13 @@ class DiskTasksTest {
   /** Starts a task that waits for the disk, with another behind it, and returns its thread. */
   private Thread block(Runnable behind) {
     var begun = new CompletableFuture<Thread>();
-    reactor.execute(
-        () -> {
-          tasks.execute(
-              () -> {
-                reporting(begun).run();
-                disk.join();
-              });
-          tasks.execute(behind);
-        });
+    reactor.execute(() -> {
+      tasks.execute(() -> {
+        reporting(begun).run();
+        disk.join();
+      });
+      tasks.execute(behind);
+    });
     return result(begun);
   }
 

@@ -53,10 +53,9 @@ class ReactorTest {
               thread.setUncaughtExceptionHandler((any, failure) -> failure.getMessage().strip());
               return thread;
             });
-    reactor.execute(
-        () -> {
-          throw new IncompatibleClassChangeError();
-        });
+    reactor.execute(() -> {
+      throw new IncompatibleClassChangeError();
+    });
     assertThat(reactor.submit(() -> true).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }
 
@@ -81,18 +80,16 @@ class ReactorTest {
         };
     for (int i = 0; i < askers; i++) {
       Thread submitter =
-          new Thread(
-              () -> {
-                for (int round = 0; round < rounds; round++) {
-                  reactor.execute(
-                      () -> {
-                        task.run();
-                        reactor.execute(task);
-                      });
-                  // Now and then, let the reactor become idle.
-                  if (round % 64 == 0) Thread.yield();
-                }
+          new Thread(() -> {
+            for (int round = 0; round < rounds; round++) {
+              reactor.execute(() -> {
+                task.run();
+                reactor.execute(task);
               });
+              // Now and then, let the reactor become idle.
+              if (round % 64 == 0) Thread.yield();
+            }
+          });
       submitter.start();
     }
     assertThat(done.await(1, TimeUnit.MINUTES)).isTrue();
@@ -136,11 +133,10 @@ class ReactorTest {
     for (int round = 0; round < 50; round++) {
       LockSupport.parkNanos(round * 100_000L);
       var helped = new CompletableFuture<Void>();
-      reactor.execute(
-          () -> {
-            reactor.execute(() -> helped.complete(null));
-            CompletableFuture.anyOf(helped, testEnded).join();
-          });
+      reactor.execute(() -> {
+        reactor.execute(() -> helped.complete(null));
+        CompletableFuture.anyOf(helped, testEnded).join();
+      });
       assertThat(helped).succeedsWithin(TIMEOUT);
     }
     assertThat(thrown).isEmpty();
@@ -153,11 +149,10 @@ class ReactorTest {
     var poller = new CountingPoller(reactor, false);
     Pipe pipe = poller.newPipe();
     awaitIdle();
-    reactor.execute(
-        () -> {
-          reactor.watch(poller);
-          testEnded.join();
-        });
+    reactor.execute(() -> {
+      reactor.watch(poller);
+      testEnded.join();
+    });
     pipe.sink().write(ByteBuffer.wrap(new byte[] {1}));
     await().atMost(TIMEOUT).until(() -> poller.bytes.get() == 1);
     poller.selector.close();
@@ -184,10 +179,9 @@ class ReactorTest {
   void continuesAfterFailedTask() {
     reactor = reactor(1);
     var done = new AtomicInteger();
-    reactor.execute(
-        () -> {
-          throw new IllegalStateException("planted");
-        });
+    reactor.execute(() -> {
+      throw new IllegalStateException("planted");
+    });
     reactor.execute(done::incrementAndGet);
     await().until(() -> done.get() == 1);
     assertThat(thrown).singleElement().isInstanceOf(IllegalStateException.class);
@@ -244,14 +238,13 @@ class ReactorTest {
     public void poll() {
       if (isAlwaysReady) selector.wakeup();
       try {
-        selector.select(
-            key -> {
-              try {
-                bytes.addAndGet(((Pipe.SourceChannel) key.channel()).read(ByteBuffer.allocate(8)));
-              } catch (IOException e) {
-                throw new UncheckedIOException(e);
-              }
-            });
+        selector.select(key -> {
+          try {
+            bytes.addAndGet(((Pipe.SourceChannel) key.channel()).read(ByteBuffer.allocate(8)));
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
         reactor.watch(this);
       } catch (ClosedSelectorException e) {
         // The test has ended.

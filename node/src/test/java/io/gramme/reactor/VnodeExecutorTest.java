@@ -64,11 +64,10 @@ class VnodeExecutorTest {
       for (ActorRef<Work> vnode : vnodes) {
         send(
             vnode,
-            new ShortWork(
-                () -> {
-                  begun.countDown();
-                  disk.join();
-                }));
+            new ShortWork(() -> {
+              begun.countDown();
+              disk.join();
+            }));
       }
       assertThat(begun.await(1, TimeUnit.MINUTES)).isTrue();
       var heartbeat = new CountDownLatch(1);
@@ -81,11 +80,10 @@ class VnodeExecutorTest {
 
   private ActorRef<Work> vnode() {
     return kit.spawn(
-        Behaviors.<Work>receiveMessage(
-            work -> {
-              work.action().run();
-              return Behaviors.same();
-            }),
+        Behaviors.<Work>receiveMessage(work -> {
+          work.action().run();
+          return Behaviors.same();
+        }),
         DispatcherSelector.fromConfig("gramme.vnode-dispatcher"));
   }
 

@@ -22,29 +22,25 @@ class ActorHostTest {
   void passesRefusalToLastRequestAndGrantsInOrder() {
     BehaviorTestKit<Runnable> actor =
         BehaviorTestKit.create(
-            Behaviors.setup(
-                context ->
-                    Behaviors.withTimers(
-                        timers -> {
-                          Host host =
-                              new ActorHost<>(
-                                  context,
-                                  timers,
-                                  callback -> callback,
-                                  TestNodes.of(new NodeId("ann")),
-                                  to -> context.getSystem().ignoreRef(),
-                                  admission.getRef());
-                          for (String name : List.of("first", "second", "third"))
-                            host.askForSlice(
-                                WorkKind.REAPING,
-                                answer ->
-                                    responses.add(name + " " + answer.getClass().getSimpleName()));
-                          return Behaviors.receiveMessage(
-                              callback -> {
-                                callback.run();
-                                return Behaviors.same();
-                              });
-                        })));
+            Behaviors.setup(context ->
+                Behaviors.withTimers(timers -> {
+                  Host host =
+                      new ActorHost<>(
+                          context,
+                          timers,
+                          callback -> callback,
+                          TestNodes.of(new NodeId("ann")),
+                          to -> context.getSystem().ignoreRef(),
+                          admission.getRef());
+                  for (String name : List.of("first", "second", "third"))
+                    host.askForSlice(
+                        WorkKind.REAPING,
+                        answer -> responses.add(name + " " + answer.getClass().getSimpleName()));
+                  return Behaviors.receiveMessage(callback -> {
+                    callback.run();
+                    return Behaviors.same();
+                  });
+                })));
     var replyTo = ((Admission.Ask) admission.receiveMessage()).replyTo();
 
     replyTo.tell(new Admission.Refused(WorkKind.REAPING));

@@ -73,12 +73,11 @@ public final class Attempt implements DerivedWrites {
   @Override
   public CompletionStage<ReadOutcome> getState(Key key, ReadOptions options) {
     return this.<ReadOutcome>ask(callback -> store.get(key, options, callback))
-        .thenApply(
-            outcome -> {
-              if (outcome instanceof ReadOutcome.Found found) read = found.siblings();
-              readMillis = nowMillis();
-              return outcome;
-            });
+        .thenApply(outcome -> {
+          if (outcome instanceof ReadOutcome.Found found) read = found.siblings();
+          readMillis = nowMillis();
+          return outcome;
+        });
   }
 
   @Override
@@ -151,17 +150,16 @@ public final class Attempt implements DerivedWrites {
   public <T> void then(CompletionStage<T> stage, Consumer<T> action) {
     stage
         .thenAccept(action)
-        .exceptionally(
-            failure -> {
-              world.timeline.after(
-                  0,
-                  () -> {
-                    throw failure.getCause() instanceof ViolationException violation
-                        ? violation
-                        : new IllegalStateException(failure);
-                  });
-              return null;
-            });
+        .exceptionally(failure -> {
+          world.timeline.after(
+              0,
+              () -> {
+                throw failure.getCause() instanceof ViolationException violation
+                    ? violation
+                    : new IllegalStateException(failure);
+              });
+          return null;
+        });
   }
 
   private Optional<DataType> typeOf(Key key) {

@@ -103,9 +103,8 @@ class ClusterSimulationTest {
             Map.entry(ValueEvent.TOKENS_DURING_MOVES, 1.0),
             Map.entry(ConsensusEvent.JOINT_PROPOSALS, 1.0),
             Map.entry(FeedEvent.PAGES_DURING_MOVES, 1.0));
-    leastPerHistory.forEach(
-        (event, least) ->
-            assertThat(totals.of(event)).as(event.name()).isGreaterThan((long) (least * SEEDS)));
+    leastPerHistory.forEach((event, least) ->
+        assertThat(totals.of(event)).as(event.name()).isGreaterThan((long) (least * SEEDS)));
     assertThat(totals.of(ValueEvent.EXCUSED_WRITES))
         .isLessThan(totals.of(ValueEvent.ACKNOWLEDGED_WRITES) / 20);
   }
@@ -145,9 +144,8 @@ class ClusterSimulationTest {
   void setsDataAsideWhenFormerMemberJoinsAfterReaping() {
     Verdict verdict =
         LongStream.rangeClosed(1, MAX_SEARCH)
-            .mapToObj(
-                seed ->
-                    World.of(Scenario.of(seed).faults(Fault.CHANGE_MEMBERS, Fault.DELAY_GOSSIP)))
+            .mapToObj(seed ->
+                World.of(Scenario.of(seed).faults(Fault.CHANGE_MEMBERS, Fault.DELAY_GOSSIP)))
             .map(world -> world.add(new ValueClients(world)).runUntilHealed())
             .filter(it -> it.violation().isPresent() || it.count(Event.OUTDATED_DISKS) > 0)
             .findFirst()

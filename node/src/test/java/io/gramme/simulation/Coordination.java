@@ -87,11 +87,10 @@ final class Coordination implements Transport {
         process.id(),
         node,
         () ->
-            recipient.deliver(
-                there -> {
-                  there.requests.transport.askers.put(write, process);
-                  there.step(() -> there.requests.running.onForwardedWrite(write));
-                }));
+            recipient.deliver(there -> {
+              there.requests.transport.askers.put(write, process);
+              there.step(() -> there.requests.running.onForwardedWrite(write));
+            }));
   }
 
   @Override

@@ -94,10 +94,9 @@ public final class DiskFaults {
    */
   public void restore() {
     Optional<Copy> usable =
-        copy.filter(
-            it ->
-                world.members.all().stream()
-                    .allMatch(each -> it.atMillis() > each.disks.lastConfirmationMillis));
+        copy.filter(it ->
+            world.members.all().stream()
+                .allMatch(each -> it.atMillis() > each.disks.lastConfirmationMillis));
     if (usable.isEmpty()) {
       wipe();
       return;
@@ -119,13 +118,11 @@ public final class DiskFaults {
     if (copy.isEmpty()) backUp();
     List<Machine> all = world.members.participants();
     Optional<Copy> old =
-        copy.filter(
-            it ->
-                all.stream()
-                    .anyMatch(
-                        each ->
-                            each != machine
-                                && it.directory().mark.isOlderThan(each.directory.mark.agreed())));
+        copy.filter(it ->
+            all.stream()
+                .anyMatch(each ->
+                    each != machine
+                        && it.directory().mark.isOlderThan(each.directory.mark.agreed())));
     boolean areOthersFilled =
         world.members.areSettled()
             && all.stream().allMatch(it -> it == machine || !it.disks.isEmptied());
@@ -175,12 +172,11 @@ public final class DiskFaults {
     Directory next = machine.directory.restored(machine);
     Disk disk = next.records.disk;
     Ring ring = machine.ring();
-    disk.lose(
-        key ->
-            !StoredCopy.isOfRecord(key)
-                || StoredCopy.of(key, disk.get(key).orElseThrow())
-                    .filter(it -> partitions.contains(ring.partitionOf(it.key())))
-                    .isEmpty());
+    disk.lose(key ->
+        !StoredCopy.isOfRecord(key)
+            || StoredCopy.of(key, disk.get(key).orElseThrow())
+                .filter(it -> partitions.contains(ring.partitionOf(it.key())))
+                .isEmpty());
     next.records.apply(Loss.DAMAGED_TABLE);
     return next;
   }

@@ -92,10 +92,9 @@ final class DiskWriter {
   /** Reads have seen a queued batch. No read has seen one that its caller writes. */
   private void onFailure(Throwable cause) {
     if (!(cause instanceof StorageFailedException))
-      process.enqueue(
-          () -> {
-            throw new AssertionError(cause);
-          });
+      process.enqueue(() -> {
+        throw new AssertionError(cause);
+      });
     world.count(Event.FAILED_WRITES, machine.id);
     Loss loss = database.disk.hasFailedSync() ? Loss.IO_ERROR : Loss.FAILED_WRITE;
     database.apply(loss);

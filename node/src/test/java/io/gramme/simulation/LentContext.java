@@ -22,12 +22,11 @@ final class LentContext {
   private LentContext() {
     actor =
         BehaviorTestKit.create(
-            Behaviors.receive(
-                (own, task) -> {
-                  context = Optional.of(own);
-                  task.run();
-                  return Behaviors.same();
-                }));
+            Behaviors.receive((own, task) -> {
+              context = Optional.of(own);
+              task.run();
+              return Behaviors.same();
+            }));
   }
 
   /** Runs a history inside the actor of this thread. */

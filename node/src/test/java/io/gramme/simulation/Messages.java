@@ -50,10 +50,9 @@ public final class Messages {
     } else if (command instanceof TransferProtocol.CleanUpRecords it) {
       note(at, it.entries(), command);
     } else if (command instanceof VoteProtocol.Enrol || command instanceof TransferProtocol.Fence) {
-      at.world.note(
-          () ->
-              "%s receives %s for partition %d"
-                  .formatted(at.id, command.getClass().getSimpleName(), command.partition()));
+      at.world.note(() ->
+          "%s receives %s for partition %d"
+              .formatted(at.id, command.getClass().getSimpleName(), command.partition()));
     }
   }
 

@@ -70,13 +70,12 @@ final class Moves implements RunningTransfers.Ports<Moves.Transfer> {
 
   @Override
   public void tell(Transfer transfer, Consumer<TransferRunner> input) {
-    transfer.host.enqueue(
-        () -> {
-          if (!transfer.runner.isFinished()) input.accept(transfer.runner);
-          if (!transfer.runner.isFinished()) return;
-          stop(transfer);
-          transfers.onStopped(transfer.number, transfer.partition);
-        });
+    transfer.host.enqueue(() -> {
+      if (!transfer.runner.isFinished()) input.accept(transfer.runner);
+      if (!transfer.runner.isFinished()) return;
+      stop(transfer);
+      transfers.onStopped(transfer.number, transfer.partition);
+    });
   }
 
   @Override
@@ -135,10 +134,9 @@ final class Moves implements RunningTransfers.Ports<Moves.Transfer> {
 
     @Override
     public void publish(TransferProgress reached) {
-      process.enqueue(
-          () ->
-              process.machine.journal.learn(
-                  RingProgress.none(of).with(partition, process.id(), reached)));
+      process.enqueue(() ->
+          process.machine.journal.learn(
+              RingProgress.none(of).with(partition, process.id(), reached)));
     }
   }
 }

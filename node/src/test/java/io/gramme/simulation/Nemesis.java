@@ -92,15 +92,14 @@ public final class Nemesis {
     if (!random.chance(EARLY_CRASHES_PER_MILLE)) return;
     coordinator
         .process()
-        .ifPresent(
-            it ->
-                it.after(
-                    random.between(1, scenario.maxSyncMillis),
-                    () -> {
-                      if (!isActive || !it.isWriting()) return;
-                      world.count(Event.CRASHES_BEFORE_OWN_SYNC, coordinator.id);
-                      coordinator.crash(losesPower, random.below(500));
-                    }));
+        .ifPresent(it ->
+            it.after(
+                random.between(1, scenario.maxSyncMillis),
+                () -> {
+                  if (!isActive || !it.isWriting()) return;
+                  world.count(Event.CRASHES_BEFORE_OWN_SYNC, coordinator.id);
+                  coordinator.crash(losesPower, random.below(500));
+                }));
   }
 
   private void inject(Fault fault, Machine machine) {
@@ -191,10 +190,8 @@ public final class Nemesis {
   void cut(List<Machine> side, List<Machine> bridges, boolean isOneWay) {
     if (world.now() < longSplitEndMillis) return;
     world.count(Event.SPLITS, 1);
-    world.note(
-        () ->
-            "%s are cut off; one way: %s, bridges: %s"
-                .formatted(ids(side), isOneWay, ids(bridges)));
+    world.note(() ->
+        "%s are cut off; one way: %s, bridges: %s".formatted(ids(side), isOneWay, ids(bridges)));
     world.network.heal();
     for (Machine inside : side) {
       for (Machine outside : world.members.all()) {

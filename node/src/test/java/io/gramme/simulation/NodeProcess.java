@@ -247,14 +247,12 @@ public final class NodeProcess {
 
   /** A ref belongs to one process, so no later one receives the response. */
   public ActorRef<Reply> replyTo(Consumer<Reply> receiver) {
-    return new ReplyTo<Reply>(
-        genuine -> {
-          count(genuine);
-          if (genuine instanceof VnodeProtocol.VersionQueued)
-            world.nemesis.onVersionQueued(machine);
-          Reply reply = world.observers.onResponse(this, genuine);
-          carry(reply.from(), () -> receiver.accept(reply));
-        });
+    return new ReplyTo<Reply>(genuine -> {
+      count(genuine);
+      if (genuine instanceof VnodeProtocol.VersionQueued) world.nemesis.onVersionQueued(machine);
+      Reply reply = world.observers.onResponse(this, genuine);
+      carry(reply.from(), () -> receiver.accept(reply));
+    });
   }
 
   private void count(Reply reply) {

@@ -53,9 +53,8 @@ public final class Operator {
     Map<Scope, BucketCatalog.Entry> entries = new HashMap<>();
     for (Clients kind : world.kinds)
       kind.buckets()
-          .forEach(
-              (scope, values) ->
-                  entries.put(scope, new BucketCatalog.Entry(HybridTime.ZERO.next(), "", values)));
+          .forEach((scope, values) ->
+              entries.put(scope, new BucketCatalog.Entry(HybridTime.ZERO.next(), "", values)));
     BucketCatalog catalog = BucketCatalog.EMPTY.with(entries);
     for (NodeId id : ids) members.add(id, ring, catalog);
     members.all().forEach(Machine::start);
@@ -83,19 +82,17 @@ public final class Operator {
   /** Commits one or two changes, if every member runs and reports that the last has settled. */
   void changeMembers() {
     if (world.wrongClocks.areSeveral()) return;
-    commit(
-        change -> {
-          change.add();
-          if (random.chance(600)) change.add();
-        });
+    commit(change -> {
+      change.add();
+      if (random.chance(600)) change.add();
+    });
   }
 
   /** Adds members in one commit, on the same condition. */
   public void join(int count) {
-    commit(
-        change -> {
-          for (int i = 0; i < count; i++) world.count(Event.JOINS, change.join());
-        });
+    commit(change -> {
+      for (int i = 0; i < count; i++) world.count(Event.JOINS, change.join());
+    });
   }
 
   private void commit(Consumer<Change> staging) {
@@ -135,18 +132,15 @@ public final class Operator {
    */
   public void change(
       Machine machine, Bucket bucket, Function<BucketProperties, Map<String, Object>> changing) {
-    machine.deliver(
-        process -> {
-          BucketCatalog before = machine.catalog();
-          Map<String, Object> change = changing.apply(before.of(bucket).orElseThrow());
-          world.note(
-              () ->
-                  "%s sets %s of %s"
-                      .formatted(machine.id, new TreeMap<>(change), bucket.name().text()));
-          Scope scope = Scope.of(bucket);
-          var entry = before.changed(scope, change, process.node.clock().now(), machine.id.value());
-          machine.journal.learn(before.with(scope, entry));
-        });
+    machine.deliver(process -> {
+      BucketCatalog before = machine.catalog();
+      Map<String, Object> change = changing.apply(before.of(bucket).orElseThrow());
+      world.note(() ->
+          "%s sets %s of %s".formatted(machine.id, new TreeMap<>(change), bucket.name().text()));
+      Scope scope = Scope.of(bucket);
+      var entry = before.changed(scope, change, process.node.clock().now(), machine.id.value());
+      machine.journal.learn(before.with(scope, entry));
+    });
   }
 
   /**

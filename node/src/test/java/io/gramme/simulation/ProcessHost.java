@@ -57,18 +57,16 @@ final class ProcessHost implements Host {
     ActorRef<Reply> ofVnodes =
         process.replyTo(
             reply -> run(() -> delivery.accept(reply, it -> receiver.accept(type.cast(it)))));
-    return new ReplyTo<T>(
-        message -> {
-          if (message instanceof HintProtocol.HintsCounted it && it.count() > 0)
-            process.world.note(() -> it.from() + " counts " + it.count() + " hints");
-          Runnable callback = () -> run(() -> receiver.accept(message));
-          if (message instanceof Reply reply) ofVnodes.tell(reply);
-          else if (message instanceof HintProtocol.HintsCounted count)
-            process.carry(count.from(), callback);
-          else if (message instanceof ReapMarks.MarkStored mark)
-            process.carry(mark.from(), callback);
-          else process.enqueue(callback);
-        });
+    return new ReplyTo<T>(message -> {
+      if (message instanceof HintProtocol.HintsCounted it && it.count() > 0)
+        process.world.note(() -> it.from() + " counts " + it.count() + " hints");
+      Runnable callback = () -> run(() -> receiver.accept(message));
+      if (message instanceof Reply reply) ofVnodes.tell(reply);
+      else if (message instanceof HintProtocol.HintsCounted count)
+        process.carry(count.from(), callback);
+      else if (message instanceof ReapMarks.MarkStored mark) process.carry(mark.from(), callback);
+      else process.enqueue(callback);
+    });
   }
 
   @Override

@@ -60,13 +60,8 @@ final class Reaper {
 
   private void deliver(Reply reply, Consumer<Reply> runner) {
     if (reply instanceof TreeProtocol.Roots it)
-      process.world.note(
-          () ->
-              process.id()
-                  + " may reap; "
-                  + it.from()
-                  + " has keys with N in "
-                  + it.roots().keySet());
+      process.world.note(() ->
+          process.id() + " may reap; " + it.from() + " has keys with N in " + it.roots().keySet());
     if (reply instanceof VnodeProtocol.Refused it)
       process.world.note(() -> process.id() + " cannot reap; " + it.from() + ": " + it.why());
     boolean isFalsified =

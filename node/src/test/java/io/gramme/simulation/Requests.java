@@ -141,9 +141,8 @@ final class Requests implements ConsensusHost, RequestActors<Requests.Actor> {
     process.send(
         node,
         there -> {
-          world.note(
-              () ->
-                  node + " receives " + message.getClass().getSimpleName() + " of " + process.id());
+          world.note(() ->
+              node + " receives " + message.getClass().getSimpleName() + " of " + process.id());
           there.requests.consensus.onMessage(message);
         });
   }

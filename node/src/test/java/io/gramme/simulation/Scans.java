@@ -38,9 +38,8 @@ final class Scans {
     scanners =
         Stream.concat(
                 ExpiryPlan.LANES.stream()
-                    .map(
-                        lane ->
-                            new ExpiryPlan(expiry, lane, process.machine.clock::removal, backlogs)),
+                    .map(lane ->
+                        new ExpiryPlan(expiry, lane, process.machine.clock::removal, backlogs)),
                 Stream.of(
                     new ScrubPlan(SCRUBBING, replica.verified, scenario.random.random()),
                     new IndexBuildPlan(

@@ -13,11 +13,10 @@ public final class Totals {
   public void add(Verdict verdict) {
     verdict
         .counts()
-        .forEach(
-            (event, count) -> {
-              events.merge(event, count, Long::sum);
-              histories.merge(event, 1L, Long::sum);
-            });
+        .forEach((event, count) -> {
+          events.merge(event, count, Long::sum);
+          histories.merge(event, 1L, Long::sum);
+        });
   }
 
   public long of(Enum<?> event) {

@@ -59,11 +59,10 @@ class DamagedTableTest {
 
   static Stream<Arguments> losses() {
     return engines()
-        .flatMap(
-            kind ->
-                Stream.of(TableDamage.values())
-                    .filter(damage -> damage != TableDamage.EXTENDED)
-                    .map(damage -> Arguments.of(kind, damage)));
+        .flatMap(kind ->
+            Stream.of(TableDamage.values())
+                .filter(damage -> damage != TableDamage.EXTENDED)
+                .map(damage -> Arguments.of(kind, damage)));
   }
 
   @ParameterizedTest

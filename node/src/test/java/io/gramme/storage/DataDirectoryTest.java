@@ -365,12 +365,11 @@ class DataDirectoryTest {
         .randomness(random::nextLong)
         .open()
         .close();
-    assertThatThrownBy(
-            () ->
-                TestDirectory.at(scratch.at("ann"), SETTINGS)
-                    .node(new NodeId("bob"))
-                    .randomness(random::nextLong)
-                    .open())
+    assertThatThrownBy(() ->
+            TestDirectory.at(scratch.at("ann"), SETTINGS)
+                .node(new NodeId("bob"))
+                .randomness(random::nextLong)
+                .open())
         .isInstanceOf(DirectoryRefusedException.class)
         .hasMessageContaining("belongs to node 'ann'")
         .hasMessageContaining("Configure the id ann");
@@ -415,14 +414,11 @@ class DataDirectoryTest {
 
   @Test
   void refusesDirectoryWhoseEngineDoesNotLoad() {
-    assertThatThrownBy(
-            () ->
-                EngineChoice.AUTO.resolve(
-                    data, Optional.empty(), kind -> kind != EngineKind.ROCKSDB))
+    assertThatThrownBy(() ->
+            EngineChoice.AUTO.resolve(data, Optional.empty(), kind -> kind != EngineKind.ROCKSDB))
         .hasMessageContainingAll("ROCKSDB", "set gramme.storage.engine to leveldb-jni");
-    assertThatThrownBy(
-            () ->
-                EngineChoice.AUTO.resolve(data, Optional.of(EngineKind.LEVELDB_JNI), kind -> false))
+    assertThatThrownBy(() ->
+            EngineChoice.AUTO.resolve(data, Optional.of(EngineKind.LEVELDB_JNI), kind -> false))
         .isInstanceOf(DirectoryRefusedException.class)
         .hasMessageContainingAll("does not load", "move the directory");
   }

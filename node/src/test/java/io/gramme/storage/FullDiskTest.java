@@ -174,10 +174,9 @@ class FullDiskTest {
       fillExcept(disk.resolve("filler"), roomBytes);
       Awaitility.await()
           .atMost(30, TimeUnit.SECONDS)
-          .untilAsserted(
-              () ->
-                  assertThatThrownBy(write::run)
-                      .hasMessageContaining("." + suffix + ": No space left"));
+          .untilAsserted(() ->
+              assertThatThrownBy(write::run)
+                  .hasMessageContaining("." + suffix + ": No space left"));
       stored.forEach(put -> assertThat(engine.get(put.key())).contains(put.value()));
       Files.delete(disk.resolve("filler"));
       Awaitility.await().atMost(30, TimeUnit.SECONDS).ignoreExceptions().untilAsserted(write::run);

@@ -198,11 +198,10 @@ public final class NodeProgram {
       config
           .getObject("gramme.dev.http-overrides")
           .unwrapped()
-          .forEach(
-              (advertised, actual) ->
-                  overrides.put(
-                      dev.endpoint("http-overrides", advertised).value(),
-                      dev.endpoint("http-overrides", String.valueOf(actual)).value()));
+          .forEach((advertised, actual) ->
+              overrides.put(
+                  dev.endpoint("http-overrides", advertised).value(),
+                  dev.endpoint("http-overrides", String.valueOf(actual)).value()));
     return overrides;
   }
 

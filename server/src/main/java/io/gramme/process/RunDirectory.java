@@ -43,13 +43,12 @@ record RunDirectory(Optional<Path> folder) {
    */
   void writeFolders(Path data, Optional<CertificatePaths> certificates) {
     write(DATA, data.toAbsolutePath().toString());
-    certificates.ifPresent(
-        paths -> {
-          write("tls-certificate", paths.certificate().getFileName().toString());
-          write("tls-key", paths.key().getFileName().toString());
-          write("tls-ca", paths.authorities().getFileName().toString());
-          write(CERTIFICATES, paths.folder().toAbsolutePath().toString());
-        });
+    certificates.ifPresent(paths -> {
+      write("tls-certificate", paths.certificate().getFileName().toString());
+      write("tls-key", paths.key().getFileName().toString());
+      write("tls-ca", paths.authorities().getFileName().toString());
+      write(CERTIFICATES, paths.folder().toAbsolutePath().toString());
+    });
   }
 
   /** Writes the port for Redis clients. */
@@ -78,13 +77,12 @@ record RunDirectory(Optional<Path> folder) {
   }
 
   private void write(String file, String line) {
-    folder.ifPresent(
-        it -> {
-          try {
-            Files.writeString(it.resolve(file), line + "\n");
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+    folder.ifPresent(it -> {
+      try {
+        Files.writeString(it.resolve(file), line + "\n");
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    });
   }
 }

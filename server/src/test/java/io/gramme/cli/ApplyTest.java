@@ -117,10 +117,9 @@ class ApplyTest {
                 "users {", "users {\n@person { password_file = second, grants.any = [get] }"));
     List<CompletableFuture<CommandRun>> all =
         IntStream.range(0, 3)
-            .mapToObj(
-                member ->
-                    CompletableFuture.supplyAsync(
-                        () -> CommandRun.at(ring.address(member), "", "apply", file)))
+            .mapToObj(member ->
+                CompletableFuture.supplyAsync(
+                    () -> CommandRun.at(ring.address(member), "", "apply", file)))
             .toList();
     for (CompletableFuture<CommandRun> each : all)
       assertThat(each.get().exit()).as("%s", each.get()).isZero();
@@ -144,10 +143,10 @@ class ApplyTest {
     changes(SHOP.replace("@docs {", "@docs { w = 3, gramme_changes = true,"));
     String less =
         """
-    types.@docs {}
-    buckets."@docs/my people" { gramme_indexes.city_bin = "/city" }
-    users.@shop { secret_file = second, from = ["10.1.0.0/16"], grants."@docs/my people" = [get] }
-    """;
+        types.@docs {}
+        buckets."@docs/my people" { gramme_indexes.city_bin = "/city" }
+        users.@shop { secret_file = second, from = ["10.1.0.0/16"], grants."@docs/my people" = [get] }
+        """;
     String out = apply(less).out();
     assertThat(out)
         .contains("w=3", "kind_bin", "age_int", "1800", "has put on", "second secret", "and more");

@@ -139,13 +139,12 @@ class ConsistentCopiesTest {
   void overwriteUndoesNoChangeThatFollowsItsUnknownOutcome() throws Exception {
     String keys = "/types/rows/buckets/twice/keys/";
     NodeClient client =
-        new FirstBatch(
-            batch -> {
-              target.change(batch);
-              target.change(put(keys + "ann", "client"));
-              target.change(ObjectRequest.of("DELETE", keys + "bob"));
-              return new ObjectResponse(503, Map.of(), new byte[0]);
-            });
+        new FirstBatch(batch -> {
+          target.change(batch);
+          target.change(put(keys + "ann", "client"));
+          target.change(ObjectRequest.of("DELETE", keys + "bob"));
+          return new ObjectResponse(503, Map.of(), new byte[0]);
+        });
 
     assertThat(twoRows(client, "rows", "twice", "--overwrite").out()).contains("2 rejected.");
   }
@@ -154,11 +153,10 @@ class ConsistentCopiesTest {
   void importLosesAgainstAWriteBetweenItsReadAndItsWrite() throws Exception {
     String key = "/types/rows/buckets/race/keys/ann";
     NodeClient client =
-        new FirstBatch(
-            batch -> {
-              target.change(put(key, "client"));
-              return target.send(batch);
-            });
+        new FirstBatch(batch -> {
+          target.change(put(key, "client"));
+          return target.send(batch);
+        });
 
     RestoreRun run = rows(client, "race", "ann,1", "bob,1");
 
@@ -171,12 +169,11 @@ class ConsistentCopiesTest {
     ObjectResponse unknown = new ObjectResponse(503, Map.of(), new byte[0]);
     String deleted = "/types/rows/buckets/applied/keys/bob";
     NodeClient applied =
-        new FirstBatch(
-            batch -> {
-              target.change(batch);
-              target.change(ObjectRequest.of("DELETE", deleted));
-              return unknown;
-            });
+        new FirstBatch(batch -> {
+          target.change(batch);
+          target.change(ObjectRequest.of("DELETE", deleted));
+          return unknown;
+        });
 
     assertThat(rows(applied, "applied", "ann,1", "bob,1").out()).contains("1 copied; 1 rejected.");
     assertThat(rows(new FirstBatch(batch -> unknown), "lost", "ann,1").out()).contains("1 copied.");

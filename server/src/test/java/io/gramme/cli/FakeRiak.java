@@ -58,13 +58,12 @@ final class FakeRiak implements AutoCloseable {
   private final AtomicInteger lists = new AtomicInteger();
 
   FakeRiak() throws IOException {
-    threads.submit(
-        () -> {
-          while (true) {
-            Socket socket = server.accept();
-            threads.submit(() -> serve(socket));
-          }
-        });
+    threads.submit(() -> {
+      while (true) {
+        Socket socket = server.accept();
+        threads.submit(() -> serve(socket));
+      }
+    });
   }
 
   String address() {

@@ -230,15 +230,12 @@ class ImportFromRiakTest {
         .contains("cannot read the properties of the bucket type none");
     try (ServerSocket http = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       var answer = Executors.newSingleThreadExecutor();
-      answer.submit(
-          () -> {
-            try (Socket socket = http.accept()) {
-              socket
-                  .getOutputStream()
-                  .write(bytes("HTTP/1.1 400 Bad Request\r\n\r\n").toByteArray());
-              return socket.getInputStream().readAllBytes();
-            }
-          });
+      answer.submit(() -> {
+        try (Socket socket = http.accept()) {
+          socket.getOutputStream().write(bytes("HTTP/1.1 400 Bad Request\r\n\r\n").toByteArray());
+          return socket.getInputStream().readAllBytes();
+        }
+      });
       answer.shutdown();
       assertThat(run("127.0.0.1:" + http.getLocalPort(), false, List.of()).err())
           .contains("this is its port for HTTP");

@@ -32,12 +32,11 @@ class LeaveOfFurtherReplicaTest {
     for (int key = 0; key < KEYS; key++) ring.change(LocalRing.put(PATH + key + "?pw=3", "paid"));
     orderTransfers("pause");
     ring.change(LocalRing.json("POST", "/admin/ring/changes", "{'change':'leave','node':'dan'}"));
-    LocalRing.until(
-        () -> {
-          String plan = ring.read("/admin/plan").path("plan").asText();
-          String order = "{'plan':'" + plan + "','force':false}";
-          return ring.send(LocalRing.json("POST", "/admin/ring/commit", order)).isDone();
-        });
+    LocalRing.until(() -> {
+      String plan = ring.read("/admin/plan").path("plan").asText();
+      String order = "{'plan':'" + plan + "','force':false}";
+      return ring.send(LocalRing.json("POST", "/admin/ring/commit", order)).isDone();
+    });
     assertThat(ring.read("/admin/ring").at("/stages/pending").asInt()).isGreaterThan(OWNED_BY_DAN);
 
     orderTransfers("resume");

@@ -117,23 +117,20 @@ public final class LocalRing {
                   .isDone())
           .isTrue();
     }
-    until(
-        () ->
-            read(member, "/stats").path("connected_nodes").size()
-                == running.size() - 1 - apart.size());
+    until(() ->
+        read(member, "/stats").path("connected_nodes").size() == running.size() - 1 - apart.size());
   }
 
   /** Waits until all members serve, reach each other, and have no hints or repairs. */
   public void awaitSettled() {
     for (int member : running.keySet())
-      until(
-          () -> {
-            JsonNode hints = read(member, "/admin/hints");
-            return running.get(member).get("/health/ready").statusCode() == 200
-                && read(member, "/stats").path("connected_nodes").size() == running.size() - 1
-                && hints.path("hints").asLong() == 0
-                && hints.path("partitions_pending_repair").isEmpty();
-          });
+      until(() -> {
+        JsonNode hints = read(member, "/admin/hints");
+        return running.get(member).get("/health/ready").statusCode() == 200
+            && read(member, "/stats").path("connected_nodes").size() == running.size() - 1
+            && hints.path("hints").asLong() == 0
+            && hints.path("partitions_pending_repair").isEmpty();
+      });
   }
 
   public String address() {

@@ -220,16 +220,15 @@ class PatchTest {
     List<Callable<List<String>>> clients = new ArrayList<>();
     for (int client = 0; client < 48; client++) {
       int member = client % 3;
-      clients.add(
-          () -> {
-            List<String> numbers = new ArrayList<>();
-            for (int i = 0; i < each; i++) {
-              ObjectResponse response = at(member, patch(CONSISTENT + "hot", INCREMENT, "1"));
-              // A stall of a busy machine looks like a silent primary.
-              if (response.status() != 503) numbers.add(response.text());
-            }
-            return numbers;
-          });
+      clients.add(() -> {
+        List<String> numbers = new ArrayList<>();
+        for (int i = 0; i < each; i++) {
+          ObjectResponse response = at(member, patch(CONSISTENT + "hot", INCREMENT, "1"));
+          // A stall of a busy machine looks like a silent primary.
+          if (response.status() != 503) numbers.add(response.text());
+        }
+        return numbers;
+      });
     }
     List<Integer> numbers =
         together(clients).stream().flatMap(List::stream).map(Integer::valueOf).toList();

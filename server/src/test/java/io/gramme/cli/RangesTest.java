@@ -194,9 +194,8 @@ class RangesTest {
 
     // Without the confirmation of its deletes, the command must not succeed.
     Network network =
-        new Network(
-            it ->
-                !lost.isEmpty() && it.path().contains(lost) && !it.path().contains("confirm=true"));
+        new Network(it ->
+            !lost.isEmpty() && it.path().contains(lost) && !it.path().contains("confirm=true"));
     run(network, "empty", bucket, "--type", "siblings", "--yes", "--reset-properties");
     assertThat(run(network, "count", bucket, "--type", "siblings").out()).isEqualTo("0\n");
   }

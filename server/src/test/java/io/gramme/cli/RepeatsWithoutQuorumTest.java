@@ -102,10 +102,9 @@ class RepeatsWithoutQuorumTest {
     stopMember();
     ObjectRequest delete = ObjectRequest.of("DELETE", path);
     assertThat(ring.send(delete).status()).isEqualTo(503);
-    LocalRing.until(
-        () ->
-            ring.get(path.replace("/sets/buckets/b/keys", "/sets/buckets/b/datatypes")).status()
-                == 404);
+    LocalRing.until(() ->
+        ring.get(path.replace("/sets/buckets/b/keys", "/sets/buckets/b/datatypes")).status()
+            == 404);
     assertThat(ring.send(delete).status()).isEqualTo(503);
   }
 

@@ -178,11 +178,10 @@ final class ReportedRows {
                 "user secret @ --remove-older",
                 (cell, out) -> assertThat(cell.user("@")).contains("\"secrets\":1"))
             .creating(cell -> cell.send("POST", SECRETS, "{'name':'@'}"))
-            .writing(
-                cell -> {
-                  cell.send("POST", SECRETS + "/remove", "{'name':'@'}");
-                  cell.send("POST", SECRETS, "{'name':'@'}");
-                }),
+            .writing(cell -> {
+              cell.send("POST", SECRETS + "/remove", "{'name':'@'}");
+              cell.send("POST", SECRETS, "{'name':'@'}");
+            }),
         // All cells share the levels, so the check cannot wait for the healed ring.
         new Row<>(
                 "secure access off",

@@ -75,11 +75,10 @@ class ResizeTest {
     start(node, "first");
     LocalRing.until(() -> nodes.get(node).get("/health/ready").body().contains("not a member"));
     assertThat(nodes.get(0).get("/admin/ring/changes").body()).doesNotContain("joins");
-    LocalRing.until(
-        () -> {
-          resize(4, 0, 1);
-          return Files.exists(folder.resolve("first" + node).resolve("outdated"));
-        });
+    LocalRing.until(() -> {
+      resize(4, 0, 1);
+      return Files.exists(folder.resolve("first" + node).resolve("outdated"));
+    });
     nodes.remove(node).stop();
     // The ports of a node that restarts stay open.
     ports.set(node, WholeNode.freePort());

@@ -65,12 +65,11 @@ class StopAndLeaveTest {
       awaitStatus(0, SETTLED, 503);
       assertThat(get(0, "/health/ready").status()).isEqualTo(200);
       assertThat(get(1, "/health/settled").text()).doesNotContain("leave");
-      LocalRing.until(
-          () -> {
-            RawResponse response = busy.send(READ);
-            assertThat(response.body()).isEqualTo("paid");
-            return response.find("Connection").isPresent();
-          });
+      LocalRing.until(() -> {
+        RawResponse response = busy.send(READ);
+        assertThat(response.body()).isEqualTo("paid");
+        return response.find("Connection").isPresent();
+      });
       assertThat(idle.isAtEnd()).isTrue();
       assertThat(unused.isAtEnd()).isTrue();
       assertThat(protobuf.isClosed()).isTrue();

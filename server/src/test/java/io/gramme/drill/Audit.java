@@ -102,11 +102,10 @@ record Audit(World world, Ring ring) {
     JsonNode preference = replicas.values().iterator().next().path("preference");
     ring.preferences.put(key, preference.valueStream().map(JsonNode::asText).toList());
     Map<String, String> values = new TreeMap<>();
-    replicas.forEach(
-        (id, replica) -> {
-          if (replica.path("held").asBoolean() && !replica.path("deleted").asBoolean())
-            values.put(id, replica.path("digest").asText());
-        });
+    replicas.forEach((id, replica) -> {
+      if (replica.path("held").asBoolean() && !replica.path("deleted").asBoolean())
+        values.put(id, replica.path("digest").asText());
+    });
     boolean agree =
         seen.isEmpty()
             ? values.isEmpty()

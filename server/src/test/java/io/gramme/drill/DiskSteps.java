@@ -49,25 +49,23 @@ final class DiskSteps {
         Response.document(ring.host(id), "/internal/self").path("directory").asText();
     long copied = new RunningDisk(disk.folder()).syncMarkOf(directory);
     for (Host host : ring.members.values())
-      Waiting.until(
-          () ->
-              Fault.require(
-                  new RunningDisk(host.data()).syncMarkOf(directory) > copied,
-                  "%s does not learn that %s has written",
-                  host.name(),
-                  id));
+      Waiting.until(() ->
+          Fault.require(
+              new RunningDisk(host.data()).syncMarkOf(directory) > copied,
+              "%s does not learn that %s has written",
+              host.name(),
+              id));
   }
 
   /** A snapshot has forgotten its latest votes and changes, so it must not continue either. */
   static void requireNewPermit(Ring ring, Site.Disk snapshot) {
     List<String> copied = permitIn(snapshot.folder());
     Path data = ring.members.get(snapshot.id()).data();
-    Waiting.until(
-        () ->
-            Fault.require(
-                copied.isEmpty() || !copied.equals(permitIn(data)),
-                "%s keeps the permit of its snapshot",
-                snapshot.id()));
+    Waiting.until(() ->
+        Fault.require(
+            copied.isEmpty() || !copied.equals(permitIn(data)),
+            "%s keeps the permit of its snapshot",
+            snapshot.id()));
   }
 
   private static List<String> permitIn(Path data) {
@@ -176,20 +174,18 @@ final class DiskSteps {
     String other = ring.running().stream().filter(it -> !it.equals(id)).findFirst().orElseThrow();
     String own = Response.document(ring.host(other), "/internal/self").path("ring_id").asText();
     AtomicReference<String> foreign = new AtomicReference<>();
-    Waiting.until(
-        () -> {
-          foreign.set(Response.document(host, "/internal/self").path("ring_id").asText());
-          Fault.require(!foreign.get().isEmpty(), "%s has not read its ring", host.name());
-        });
+    Waiting.until(() -> {
+      foreign.set(Response.document(host, "/internal/self").path("ring_id").asText());
+      Fault.require(!foreign.get().isEmpty(), "%s has not read its ring", host.name());
+    });
     Fault.require(
         !own.equals(foreign.get()), "%s takes a disk of an earlier history for its own", ring);
-    Waiting.until(
-        () -> {
-          String seen =
-              Response.get(ring.host(other), "/admin/overview").body()
-                  + Response.get(host, "/admin/overview").body();
-          Fault.require(seen.contains(reason), "no status says \"%s\" of the disk", reason);
-        });
+    Waiting.until(() -> {
+      String seen =
+          Response.get(ring.host(other), "/admin/overview").body()
+              + Response.get(host, "/admin/overview").body();
+      Fault.require(seen.contains(reason), "no status says \"%s\" of the disk", reason);
+    });
   }
 
   private static void startFormerMember(Scene scene, Site.Disk disk) {
@@ -199,12 +195,11 @@ final class DiskSteps {
     scene.enrolment().launch(Map.of(disk.id(), host));
     scene.enrolment().enrol(disk.id(), host);
     JsonNode epoch = Response.document(ring.host(), "/admin/ring").path("epoch");
-    Waiting.until(
-        () ->
-            Fault.require(
-                Response.document(host, "/admin/ring").path("epoch").equals(epoch),
-                "the former member %s does not learn that it has left",
-                disk.id()));
+    Waiting.until(() ->
+        Fault.require(
+            Response.document(host, "/admin/ring").path("epoch").equals(epoch),
+            "the former member %s does not learn that it has left",
+            disk.id()));
     ring.site.wipe(host);
     scene.atRing("clear").requireDone();
   }

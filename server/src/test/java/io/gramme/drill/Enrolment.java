@@ -22,12 +22,11 @@ record Enrolment(World world, Ring ring) {
     ring.site.start(nodes, ring.keys.file);
     for (Host host : nodes.values()) {
       // The script waits for this too. The command line would pause for whole seconds.
-      Waiting.until(
-          () ->
-              Fault.require(
-                  Response.document(host, "/internal/self").has("ring_epoch"),
-                  "%s does not read its journal",
-                  host.name()));
+      Waiting.until(() ->
+          Fault.require(
+              Response.document(host, "/internal/self").has("ring_epoch"),
+              "%s does not read its journal",
+              host.name()));
       Strangers.requireClosed(host);
     }
   }
@@ -37,11 +36,10 @@ record Enrolment(World world, Ring ring) {
     String id = ring.stopped().orElseThrow();
     launch(Map.of(id, ring.host(id)));
     if (ring.keys.needsToken(id) && !ring.keys.current.contains(ring.keys.onDisk(id).get(0)))
-      Waiting.until(
-          () -> {
-            Response ready = Response.get(ring.host(id), "/health/ready");
-            Fault.require(ready.body().contains("join TOKEN"), "%s names no remedy: %s", id, ready);
-          });
+      Waiting.until(() -> {
+        Response ready = Response.get(ring.host(id), "/health/ready");
+        Fault.require(ready.body().contains("join TOKEN"), "%s names no remedy: %s", id, ready);
+      });
     enrolMembers();
     ring.onWhole();
   }
@@ -55,10 +53,9 @@ record Enrolment(World world, Ring ring) {
 
   void enrolMembers() {
     if (holder().isEmpty()) return;
-    ring.members.forEach(
-        (id, host) -> {
-          if (ring.site.isRunning(host)) enrol(id, host);
-        });
+    ring.members.forEach((id, host) -> {
+      if (ring.site.isRunning(host)) enrol(id, host);
+    });
   }
 
   /** Returns whether the node has needed a token. */

@@ -23,12 +23,11 @@ final class Folders {
   /** A file or folder with all that it contains, parents first; nothing if it is missing. */
   static List<Path> walk(Path top) {
     if (Files.notExists(top)) return List.of();
-    return unchecked(
-        () -> {
-          try (Stream<Path> all = Files.walk(top)) {
-            return all.toList();
-          }
-        });
+    return unchecked(() -> {
+      try (Stream<Path> all = Files.walk(top)) {
+        return all.toList();
+      }
+    });
   }
 
   static void delete(Path top) {

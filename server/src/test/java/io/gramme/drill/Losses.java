@@ -75,11 +75,8 @@ final class Losses {
   /** The losses of a key of which there was a warning. */
   Stream<Loss> announced(Key key) {
     return of(key)
-        .filter(
-            loss ->
-                loss.row() == Row.OUTDATED_DATA_KEPT
-                    ? hasWarnedOfReturns
-                    : namedKeys.contains(key));
+        .filter(loss ->
+            loss.row() == Row.OUTDATED_DATA_KEPT ? hasWarnedOfReturns : namedKeys.contains(key));
   }
 
   void clear() {

@@ -102,11 +102,10 @@ final class MemberSteps {
     scene.ring().keys.putOnDisk(id, List.of());
     scene.enrolment().launch(Map.of(id, host));
     if (!scene.enrolment().enrol(id, host))
-      Waiting.until(
-          () -> {
-            Outcome staged = scene.world().commands.at(scene.ring()).look("changes");
-            Fault.require(staged.says(id), "%s stages no join: %s", id, staged);
-          });
+      Waiting.until(() -> {
+        Outcome staged = scene.world().commands.at(scene.ring()).look("changes");
+        Fault.require(staged.says(id), "%s stages no join: %s", id, staged);
+      });
     return host;
   }
 
@@ -129,11 +128,10 @@ final class MemberSteps {
   private static Outcome commit(Scene scene, Predicate<Outcome> isLasting) {
     Commands commands = scene.world().commands.at(scene.ring());
     AtomicReference<Outcome> last = new AtomicReference<>();
-    Waiting.until(
-        () -> {
-          last.set(commands.run("commit"));
-          if (!isLasting.test(last.get())) last.get().requireDone();
-        });
+    Waiting.until(() -> {
+      last.set(commands.run("commit"));
+      if (!isLasting.test(last.get())) last.get().requireDone();
+    });
     return last.get();
   }
 

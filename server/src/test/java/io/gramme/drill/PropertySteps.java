@@ -65,17 +65,15 @@ final class PropertySteps {
 
   /** After a command that may have copied properties, each has its old value or the copied one. */
   static void adopt(Ring ring, Bucket bucket, Model source) {
-    Waiting.until(
-        () ->
-            Fault.require(
-                ring.running().stream().map(id -> read(ring, id, bucket)).distinct().count() == 1,
-                "the members of %s disagree on the properties of %s",
-                ring,
-                bucket));
+    Waiting.until(() ->
+        Fault.require(
+            ring.running().stream().map(id -> read(ring, id, bucket)).distinct().count() == 1,
+            "the members of %s disagree on the properties of %s",
+            ring,
+            bucket));
     read(ring, ring.running().get(0), bucket)
-        .forEach(
-            (name, value) -> {
-              if (source.has(bucket, name, value)) ring.model.set(bucket, name, value);
-            });
+        .forEach((name, value) -> {
+          if (source.has(bucket, name, value)) ring.model.set(bucket, name, value);
+        });
   }
 }

@@ -64,10 +64,9 @@ final class Ring {
   Site.Disk diskOf(String id, Path copy) {
     Model content = stopped.equals(Optional.of(id)) ? atStop : model.copy();
     Set<Key> replicas = new HashSet<>();
-    preferences.forEach(
-        (key, list) -> {
-          if (list.subList(0, content.replicas(key.bucket())).contains(id)) replicas.add(key);
-        });
+    preferences.forEach((key, list) -> {
+      if (list.subList(0, content.replicas(key.bucket())).contains(id)) replicas.add(key);
+    });
     return new Site.Disk(copy, id, history, content, replicas, keys.onDisk(id));
   }
 

@@ -99,25 +99,23 @@ final class SecuritySteps {
     ring.keys.current = keys;
     List<String> names = keys.stream().map(it -> new RingKey(it).name()).toList();
     for (String id : ring.running())
-      Waiting.until(
-          () -> {
-            JsonNode read = tlsOf(ring, id).path("ring_keys").path("names");
-            Fault.require(
-                read.valueStream().map(JsonNode::asText).toList().equals(names),
-                "%s does not read its key file",
-                id);
-          });
+      Waiting.until(() -> {
+        JsonNode read = tlsOf(ring, id).path("ring_keys").path("names");
+        Fault.require(
+            read.valueStream().map(JsonNode::asText).toList().equals(names),
+            "%s does not read its key file",
+            id);
+      });
   }
 
   /** The manual gives them a minute. */
   private static void awaitRenewedConnections(Ring ring) {
     for (String id : ring.running())
-      Waiting.until(
-          () ->
-              Fault.require(
-                  tlsOf(ring, id).path("encrypted_peers").asInt() >= ring.running().size() - 1,
-                  "%s does not renew its connections",
-                  id));
+      Waiting.until(() ->
+          Fault.require(
+              tlsOf(ring, id).path("encrypted_peers").asInt() >= ring.running().size() - 1,
+              "%s does not renew its connections",
+              id));
   }
 
   private static JsonNode tlsOf(Ring ring, String id) {

@@ -17,14 +17,13 @@ record Settling(World world, Ring ring) {
 
   /** Waits until the running members agree on who runs; if all do, until the status is good. */
   void await() {
-    Waiting.until(
-        () -> {
-          ring.running().forEach(this::checkMembers);
-          if (!ring.isWhole()) return;
-          ring.running().forEach(this::checkCaughtUp);
-          checkOneIdentity();
-          checkStatus();
-        });
+    Waiting.until(() -> {
+      ring.running().forEach(this::checkMembers);
+      if (!ring.isWhole()) return;
+      ring.running().forEach(this::checkCaughtUp);
+      checkOneIdentity();
+      checkStatus();
+    });
   }
 
   private void checkMembers(String id) {

@@ -233,19 +233,18 @@ class PbBucketsTest {
       set("default", "logged", props("default", "logged").toBuilder().setNVal(4).build());
       await()
           .atMost(Duration.ofMinutes(1))
-          .untilAsserted(
-              () ->
-                  assertThat(log.list)
-                      .extracting(ILoggingEvent::getFormattedMessage)
-                      .filteredOn(line -> line.contains("logged"))
-                      .satisfiesExactlyInAnyOrder(
-                          warning ->
-                              assertThat(warning)
-                                  .startsWith(
-                                      "Properties of the bucket default/logged stored: n_val 4 is above"),
-                          audit ->
-                              assertThat(audit)
-                                  .contains("\"pb set bucket\"", "\"outcome\":\"allowed\"")));
+          .untilAsserted(() ->
+              assertThat(log.list)
+                  .extracting(ILoggingEvent::getFormattedMessage)
+                  .filteredOn(line -> line.contains("logged"))
+                  .satisfiesExactlyInAnyOrder(
+                      warning ->
+                          assertThat(warning)
+                              .startsWith(
+                                  "Properties of the bucket default/logged stored: n_val 4 is above"),
+                      audit ->
+                          assertThat(audit)
+                              .contains("\"pb set bucket\"", "\"outcome\":\"allowed\"")));
     } finally {
       auditLog.setLevel(before);
       loggers.forEach(logger -> logger.detachAppender(log));
@@ -347,12 +346,11 @@ class PbBucketsTest {
     assertThat(json("/internal/self").path("pb_port").asInt()).isEqualTo(node.pbPort());
     await()
         .atMost(Duration.ofMinutes(1))
-        .untilAsserted(
-            () -> {
-              JsonNode member = json("/admin/overview").path("members").path(0);
-              assertThat(member.path("pb_port").asInt()).isEqualTo(node.pbPort());
-              assertThat(member.path("pb_connections").asInt()).isEqualTo(1);
-            });
+        .untilAsserted(() -> {
+          JsonNode member = json("/admin/overview").path("members").path(0);
+          assertThat(member.path("pb_port").asInt()).isEqualTo(node.pbPort());
+          assertThat(member.path("pb_connections").asInt()).isEqualTo(1);
+        });
   }
 
   private ListKeysResponse keysFrame() throws Exception {

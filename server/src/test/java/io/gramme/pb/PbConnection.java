@@ -64,13 +64,12 @@ public final class PbConnection implements AutoCloseable {
   /** Connects from another address of that interface. */
   public PbConnection(int port, String from) {
     socket =
-        checked(
-            () -> {
-              Socket opened = new Socket("127.0.0.1", port, InetAddress.getByName(from), 0);
-              opened.setSoTimeout(TIMEOUT_MILLIS);
-              opened.setTcpNoDelay(true);
-              return opened;
-            });
+        checked(() -> {
+          Socket opened = new Socket("127.0.0.1", port, InetAddress.getByName(from), 0);
+          opened.setSoTimeout(TIMEOUT_MILLIS);
+          opened.setTcpNoDelay(true);
+          return opened;
+        });
   }
 
   public static ByteString bytes(String text) {
@@ -115,31 +114,28 @@ public final class PbConnection implements AutoCloseable {
   }
 
   public void sendBytes(byte[] bytes) {
-    checked(
-        () -> {
-          socket.getOutputStream().write(bytes);
-          return this;
-        });
+    checked(() -> {
+      socket.getOutputStream().write(bytes);
+      return this;
+    });
   }
 
   /** Closes the side of the client. */
   public void endOutput() {
-    checked(
-        () -> {
-          socket.shutdownOutput();
-          return this;
-        });
+    checked(() -> {
+      socket.shutdownOutput();
+      return this;
+    });
   }
 
   public Received receive() {
-    return checked(
-        () -> {
-          DataInputStream input = new DataInputStream(socket.getInputStream());
-          byte[] body = new byte[input.readInt() - 1];
-          int code = input.readUnsignedByte();
-          input.readFully(body);
-          return new Received(code, body);
-        });
+    return checked(() -> {
+      DataInputStream input = new DataInputStream(socket.getInputStream());
+      byte[] body = new byte[input.readInt() - 1];
+      int code = input.readUnsignedByte();
+      input.readFully(body);
+      return new Received(code, body);
+    });
   }
 
   /** Whether the end of the connection comes next. It waits for that or for a byte. */
@@ -161,15 +157,13 @@ public final class PbConnection implements AutoCloseable {
   public void startTls(SSLContext context, String... protocols) {
     call(255, NO_FIELDS, 255);
     socket =
-        checked(
-            () -> {
-              var factory = context.getSocketFactory();
-              var tls =
-                  (SSLSocket) factory.createSocket(socket, "localhost", socket.getPort(), true);
-              if (protocols.length > 0) tls.setEnabledProtocols(protocols);
-              tls.startHandshake();
-              return tls;
-            });
+        checked(() -> {
+          var factory = context.getSocketFactory();
+          var tls = (SSLSocket) factory.createSocket(socket, "localhost", socket.getPort(), true);
+          if (protocols.length > 0) tls.setEnabledProtocols(protocols);
+          tls.startHandshake();
+          return tls;
+        });
   }
 
   /** Requires that a login succeeds. */
@@ -183,10 +177,9 @@ public final class PbConnection implements AutoCloseable {
 
   @Override
   public void close() {
-    checked(
-        () -> {
-          socket.close();
-          return this;
-        });
+    checked(() -> {
+      socket.close();
+      return this;
+    });
   }
 }

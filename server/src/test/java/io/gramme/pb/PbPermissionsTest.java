@@ -181,9 +181,8 @@ class PbPermissionsTest {
       IntStream.range(0, 256)
           .filter(code -> !OF_CONNECTION.contains(code) && !OF_LOGIN.contains(code))
           .filter(code -> CASES.stream().noneMatch(each -> each.code() == code))
-          .forEach(
-              code ->
-                  assertThat(pb.error(code, NO_FIELDS)).isEqualTo("Unknown message code: " + code));
+          .forEach(code ->
+              assertThat(pb.error(code, NO_FIELDS)).isEqualTo("Unknown message code: " + code));
     }
   }
 
@@ -244,17 +243,15 @@ class PbPermissionsTest {
   @Test
   void writesChangesOfPropertiesAndRefusalsToTheAuditLog() {
     List<String> lines =
-        audited(
-            pb -> {
-              for (Case each : CASES)
-                if (Set.of(9, 21, 29, 32).contains(each.code())) {
-                  pb.send(each.code(), each.message());
-                  pb.receive();
-                }
-              grant("any", Set.of());
-              pb.error(
-                  9, GetRequest.newBuilder().setBucket(bytes("b")).setKey(bytes("ssn")).build());
-            });
+        audited(pb -> {
+          for (Case each : CASES)
+            if (Set.of(9, 21, 29, 32).contains(each.code())) {
+              pb.send(each.code(), each.message());
+              pb.receive();
+            }
+          grant("any", Set.of());
+          pb.error(9, GetRequest.newBuilder().setBucket(bytes("b")).setKey(bytes("ssn")).build());
+        });
     assertThat(lines).hasSize(4).allMatch(line -> line.contains("\"user\":\"shop\""));
     assertThat(lines.subList(0, 3))
         .allMatch(line -> line.contains("\"needs\":\"set_bucket") && line.contains("\"allowed\""));

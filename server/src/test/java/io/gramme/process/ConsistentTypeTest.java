@@ -231,11 +231,10 @@ class ConsistentTypeTest {
     Bucket<Integer> stock = isConsistent ? bucket(codec) : client.bucket("stock", codec);
     List<CompletableFuture<Integer>> updates =
         IntStream.rangeClosed(1, 16)
-            .mapToObj(
-                each ->
-                    each % 2 == 0
-                        ? stock.async().updateAtomically(Name.of("count"), 0, it -> it + 1)
-                        : stock.async().update(Name.of("count"), 0, it -> it + 1))
+            .mapToObj(each ->
+                each % 2 == 0
+                    ? stock.async().updateAtomically(Name.of("count"), 0, it -> it + 1)
+                    : stock.async().update(Name.of("count"), 0, it -> it + 1))
             .toList();
     assertThat(updates.stream().map(CompletableFuture::join).sorted().toList())
         .isEqualTo(IntStream.rangeClosed(1, 16).boxed().toList());

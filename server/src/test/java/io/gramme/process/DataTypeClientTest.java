@@ -66,18 +66,17 @@ class DataTypeClientTest {
   @Test
   void changesSeveralFieldsAtOnce() {
     RemoteMap ann = client.map(bucket("maps"), "ann");
-    ann.update(
-        change ->
-            change
-                .counter("visits")
-                .increment(1)
-                .register("name")
-                .assign("Ann")
-                .set("tags")
-                .add("new", "old")
-                .flag("paid")
-                .enable()
-                .map("home", home -> home.register("city").assign("Oslo")));
+    ann.update(change ->
+        change
+            .counter("visits")
+            .increment(1)
+            .register("name")
+            .assign("Ann")
+            .set("tags")
+            .add("new", "old")
+            .flag("paid")
+            .enable()
+            .map("home", home -> home.register("city").assign("Oslo")));
     MapFields read = ann.read();
     assertThat(read.counter("visits")).isEqualTo(1);
     assertThat(read.register("name")).hasValue("Ann");

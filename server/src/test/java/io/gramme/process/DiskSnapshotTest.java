@@ -33,10 +33,9 @@ class DiskSnapshotTest {
     WholeNode bob = nodes.start(disks, "bob");
     nodes.createRing();
     waiting()
-        .until(
-            () ->
-                ann.post("/types/locks", "{\"props\":{\"gramme_consistent\":true}}").statusCode()
-                    < 300);
+        .until(() ->
+            ann.post("/types/locks", "{\"props\":{\"gramme_consistent\":true}}").statusCode()
+                < 300);
     waiting().until(() -> ann.get(KEY).statusCode() == 404);
     takeSnapshotOfBob();
     assertThat(ann.put(KEY, "held").statusCode()).isEqualTo(204);

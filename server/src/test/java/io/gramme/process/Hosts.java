@@ -89,13 +89,12 @@ final class Hosts {
   void awaitOk(String host, String path) {
     waiting()
         .ignoreExceptions()
-        .untilAsserted(
-            () -> {
-              HttpResponse<String> response = get(host, path);
-              assertThat(response.statusCode())
-                  .as("%s at %s: %s", path, host, response.body())
-                  .isEqualTo(200);
-            });
+        .untilAsserted(() -> {
+          HttpResponse<String> response = get(host, path);
+          assertThat(response.statusCode())
+              .as("%s at %s: %s", path, host, response.body())
+              .isEqualTo(200);
+        });
   }
 
   HttpResponse<String> get(String host, String path) throws Exception {

@@ -51,12 +51,9 @@ class PbSettingsTest {
   void rejectsSetPortThatIsInUse() throws Exception {
     try (var taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       Config config = config("gramme { http.port = 0, pb.port = " + taken.getLocalPort() + " }");
-      assertThatThrownBy(
-              () ->
-                  FrontEnd.requireFreePorts(
-                      HttpSettings.from(config),
-                      PbSettings.from(config),
-                      RedisSettings.from(config)))
+      assertThatThrownBy(() ->
+              FrontEnd.requireFreePorts(
+                  HttpSettings.from(config), PbSettings.from(config), RedisSettings.from(config)))
           .isInstanceOf(SettingRefusedException.class)
           .hasMessageContaining("gramme.pb.port");
     }

@@ -71,11 +71,10 @@ public final class RestartingNode {
     frontEnd.open(node);
     node.whenEnded()
         .thenAcceptAsync(this::onEnded, task -> new Thread(task, "restart").start())
-        .exceptionally(
-            failure -> {
-              ended.completeExceptionally(failure);
-              return null;
-            });
+        .exceptionally(failure -> {
+          ended.completeExceptionally(failure);
+          return null;
+        });
     if (isStopping) node.stop();
   }
 

@@ -97,13 +97,12 @@ class StrangersTest {
     }
     HOSTS.stop(host);
     waiting()
-        .untilAsserted(
-            () -> {
-              assertUndisturbed();
-              for (String member : RUNNING)
-                assertThat(HOSTS.get(member, "/admin/overview").body())
-                    .doesNotContain("another ring", "duplicate_id");
-            });
+        .untilAsserted(() -> {
+          assertUndisturbed();
+          for (String member : RUNNING)
+            assertThat(HOSTS.get(member, "/admin/overview").body())
+                .doesNotContain("another ring", "duplicate_id");
+        });
   }
 
   @Tag("long")

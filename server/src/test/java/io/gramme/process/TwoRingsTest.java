@@ -63,10 +63,9 @@ class TwoRingsTest {
     assertThat(node.get(key(other) + "?r=1").statusCode()).isIn(404, 503);
     assertThat(node.put(key("both") + "?w=2", "value").statusCode()).isEqualTo(503);
     waiting()
-        .untilAsserted(
-            () ->
-                assertThat(node.get("/admin/overview").body())
-                    .containsPattern("is unreachable: a node ... of another ring"));
+        .untilAsserted(() ->
+            assertThat(node.get("/admin/overview").body())
+                .containsPattern("is unreachable: a node ... of another ring"));
   }
 
   private void createRing(String name) throws Exception {

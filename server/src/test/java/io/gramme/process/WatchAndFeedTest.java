@@ -105,12 +105,11 @@ class WatchAndFeedTest {
     for (String key : List.of(KEYS + "large", set)) {
       String tag = tag(node.get(key));
       // On a busy machine a check can time out, and a read follows.
-      until(
-          () -> {
-            double before = metric("gramme_vnode_reads_total");
-            assertThat(node.get(key + "?wait=1000", KNOWN, tag).statusCode()).isEqualTo(304);
-            return metric("gramme_vnode_reads_total") == before + 2;
-          });
+      until(() -> {
+        double before = metric("gramme_vnode_reads_total");
+        assertThat(node.get(key + "?wait=1000", KNOWN, tag).statusCode()).isEqualTo(304);
+        return metric("gramme_vnode_reads_total") == before + 2;
+      });
     }
   }
 

@@ -97,10 +97,9 @@ final class DyingNodes implements AutoCloseable {
   private static void respond(HttpExchange exchange, ObjectResponse response) throws IOException {
     response
         .headers()
-        .forEach(
-            (name, text) -> {
-              if (!OF_CONNECTION.contains(name)) exchange.getResponseHeaders().set(name, text);
-            });
+        .forEach((name, text) -> {
+          if (!OF_CONNECTION.contains(name)) exchange.getResponseHeaders().set(name, text);
+        });
     int length = response.body().length;
     exchange.sendResponseHeaders(response.status(), length == 0 ? -1 : length);
     if (length > 0) exchange.getResponseBody().write(response.body());

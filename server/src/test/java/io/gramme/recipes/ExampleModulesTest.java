@@ -57,11 +57,10 @@ class ExampleModulesTest {
     try (ScriptedNode dying = new ScriptedNode(response(204));
         ScriptedNode live = new ScriptedNode();
         Caller caller = new Caller(language, SHORT, HOUR, dying.address(), live.address())) {
-      dying.then(
-          exchange -> {
-            dying.setSilent(true);
-            return 204;
-          });
+      dying.then(exchange -> {
+        dying.setSilent(true);
+        return 204;
+      });
       while (dying.requests.size() < 2) assertThat(caller.send(PUT)).isEqualTo("204");
       Request lost = dying.requests.get(1);
       Request retry = live.requests.get(live.requests.size() - 1);
@@ -85,12 +84,11 @@ class ExampleModulesTest {
   void waitsForSlowRequestWhileNodeRespondsToPings(Language language) throws Exception {
     try (ScriptedNode node = new ScriptedNode();
         Caller caller = new Caller(language, SHORT, HOUR, node.address())) {
-      node.then(
-          exchange -> {
-            int before = node.pings.get();
-            until(() -> node.pings.get() >= before + 6);
-            return 201;
-          });
+      node.then(exchange -> {
+        int before = node.pings.get();
+        until(() -> node.pings.get() >= before + 6);
+        return 201;
+      });
       assertThat(caller.send(PUT)).isEqualTo("201");
     }
   }

@@ -56,63 +56,59 @@ class RecipesTest {
 
   @Test
   void sessionLastsFromLoginToLogout() throws Exception {
-    atEachDeath(
-        (client, name) -> {
-          Sessions sessions = new Sessions(client);
-          String id = sessions.logIn(name);
-          assertThat(sessions.view(id)).contains(new Session(name, "en"));
-          try {
-            assertThat(sessions.setLanguage(id, "de")).isTrue();
-            assertThat(sessions.view(id)).contains(new Session(name, "de"));
-          } catch (UnavailableException e) {
-            assertThat(e.mayHaveSucceeded()).isTrue();
-            assertThat(sessions.view(id)).map(Session::user).contains(name);
-          }
-          assertThat(secondsLeft("shop/buckets/sessions/keys/" + id)).isBetween(1_620L, 1_800L);
-          sessions.logOut(id);
-          assertThat(sessions.view(id)).isEmpty();
-          assertThat(ring.get("/types/shop/buckets/sessions/keys/" + id).isNotFound()).isTrue();
-        });
+    atEachDeath((client, name) -> {
+      Sessions sessions = new Sessions(client);
+      String id = sessions.logIn(name);
+      assertThat(sessions.view(id)).contains(new Session(name, "en"));
+      try {
+        assertThat(sessions.setLanguage(id, "de")).isTrue();
+        assertThat(sessions.view(id)).contains(new Session(name, "de"));
+      } catch (UnavailableException e) {
+        assertThat(e.mayHaveSucceeded()).isTrue();
+        assertThat(sessions.view(id)).map(Session::user).contains(name);
+      }
+      assertThat(secondsLeft("shop/buckets/sessions/keys/" + id)).isBetween(1_620L, 1_800L);
+      sessions.logOut(id);
+      assertThat(sessions.view(id)).isEmpty();
+      assertThat(ring.get("/types/shop/buckets/sessions/keys/" + id).isNotFound()).isTrue();
+    });
   }
 
   @Test
   void cartHasTheLastQuantitiesAndExpires() throws Exception {
-    atEachDeath(
-        (client, name) -> {
-          Cart cart = new Cart(client, name);
-          cart.setQuantity("tea", 5);
-          cart.setQuantity("jam", 1);
-          cart.setQuantity("tea", 2);
-          cart.remove("jam");
-          cart.remove("salt");
-          assertThat(cart.quantities()).isEqualTo(Map.of("tea", 2));
-          assertThat(secondsLeft("cart-maps/buckets/carts/datatypes/" + name))
-              .isBetween(2_591_000L, 2_592_000L);
-        });
+    atEachDeath((client, name) -> {
+      Cart cart = new Cart(client, name);
+      cart.setQuantity("tea", 5);
+      cart.setQuantity("jam", 1);
+      cart.setQuantity("tea", 2);
+      cart.remove("jam");
+      cart.remove("salt");
+      assertThat(cart.quantities()).isEqualTo(Map.of("tea", 2));
+      assertThat(secondsLeft("cart-maps/buckets/carts/datatypes/" + name))
+          .isBetween(2_591_000L, 2_592_000L);
+    });
   }
 
   @Test
   void rateLimitLosesAtMostOneRequestAndAllowsNoneTooMany() throws Exception {
-    atEachDeath(
-        (client, name) -> {
-          RateLimit limit = new RateLimit(client, 3);
-          assertThat(Stream.generate(() -> limit.allows(name)).limit(4).toList())
-              .startsWith(true, true)
-              .endsWith(false);
-          assertThat(secondsLeft("shop/buckets/requests/keys/" + name)).isBetween(1L, 60L);
-        });
+    atEachDeath((client, name) -> {
+      RateLimit limit = new RateLimit(client, 3);
+      assertThat(Stream.generate(() -> limit.allows(name)).limit(4).toList())
+          .startsWith(true, true)
+          .endsWith(false);
+      assertThat(secondsLeft("shop/buckets/requests/keys/" + name)).isBetween(1L, 60L);
+    });
   }
 
   @Test
   void addressBelongsToItsFirstAccount() throws Exception {
-    atEachDeath(
-        (client, name) -> {
-          Accounts accounts = new Accounts(client);
-          Profile ann = new Profile(name + "@example.org", "Ann");
-          assertThat(accounts.register(ann)).isPresent();
-          assertThat(accounts.register(new Profile(name + "@Example.org", "Bob"))).isEmpty();
-          assertThat(accounts.find(ann.email())).contains(ann);
-        });
+    atEachDeath((client, name) -> {
+      Accounts accounts = new Accounts(client);
+      Profile ann = new Profile(name + "@example.org", "Ann");
+      assertThat(accounts.register(ann)).isPresent();
+      assertThat(accounts.register(new Profile(name + "@Example.org", "Bob"))).isEmpty();
+      assertThat(accounts.find(ann.email())).contains(ann);
+    });
   }
 
   /** A program whose only node dies sends nothing further, like one that crashes. */

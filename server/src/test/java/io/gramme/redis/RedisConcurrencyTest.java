@@ -229,13 +229,12 @@ class RedisConcurrencyTest {
     other.call("HSET a n 0");
     var renamed = new CompletableFuture<String>();
     var increments =
-        CompletableFuture.runAsync(
-            () -> {
-              while (!renamed.isDone()) {
-                other.call("HINCRBY a n 1");
-                held.incrementAndGet();
-              }
-            });
+        CompletableFuture.runAsync(() -> {
+          while (!renamed.isDone()) {
+            other.call("HINCRBY a n 1");
+            held.incrementAndGet();
+          }
+        });
     await().until(() -> held.get() > 3);
     renamed.complete(redis.call("RENAME a b"));
     increments.join();

@@ -60,12 +60,11 @@ public final class RedisConnection implements AutoCloseable {
   private RedisConnection(Socket socket) {
     this.socket = socket;
     this.in =
-        checked(
-            () -> {
-              socket.setSoTimeout(TIMEOUT_MILLIS);
-              socket.setTcpNoDelay(true);
-              return new BufferedInputStream(socket.getInputStream());
-            });
+        checked(() -> {
+          socket.setSoTimeout(TIMEOUT_MILLIS);
+          socket.setTcpNoDelay(true);
+          return new BufferedInputStream(socket.getInputStream());
+        });
   }
 
   /** Sends commands, whose words spaces separate, in one write. */
@@ -86,11 +85,10 @@ public final class RedisConnection implements AutoCloseable {
 
   /** Sends one byte for each character. */
   public RedisConnection sendBytes(String text) {
-    return checked(
-        () -> {
-          socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
-          return this;
-        });
+    return checked(() -> {
+      socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
+      return this;
+    });
   }
 
   /** The port of the server. */
@@ -139,22 +137,20 @@ public final class RedisConnection implements AutoCloseable {
 
   /** Waits for the next byte, and returns whether the node has closed the connection instead. */
   public boolean isClosed() {
-    return checked(
-        () -> {
-          try {
-            return in.read() < 0;
-          } catch (SocketException reset) {
-            return true;
-          }
-        });
+    return checked(() -> {
+      try {
+        return in.read() < 0;
+      } catch (SocketException reset) {
+        return true;
+      }
+    });
   }
 
   @Override
   public void close() {
-    checked(
-        () -> {
-          socket.close();
-          return this;
-        });
+    checked(() -> {
+      socket.close();
+      return this;
+    });
   }
 }

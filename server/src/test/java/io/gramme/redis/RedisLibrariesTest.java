@@ -172,19 +172,19 @@ class RedisLibrariesTest {
       quoteCharacter = '`',
       textBlock =
           """
-    LPUSH k v                             | COMMAND
-    MULTI; ZADD k INCR 1 a; EXEC          | COMMAND
-    EVAL redis.call('llen','k') 1 k       | COMMAND
-    EVAL redis.pcall('get','other') 1 k   | SEVERAL_KEYS
-    EVAL return(1) 2 a b                  | SEVERAL_KEYS
-    MULTI; INCR a; INCR b; EXEC           | SEVERAL_KEYS
-    EVAL return(cjson.encode(1)) 1 k      | SCRIPT
-    EVAL return(unpack({},1,1e6)) 1 k     | SCRIPT
-    SCRIPT LOAD return(cjson.encode(1))   | SCRIPT
-    SET k v EXAT 253402300800             | LIMIT
-    EVALSHA 0 1 k; CLUSTER NODES; GET     |
-    CLIENT MAINT_NOTIFICATIONS ON; EXEC   |
-    """)
+          LPUSH k v                             | COMMAND
+          MULTI; ZADD k INCR 1 a; EXEC          | COMMAND
+          EVAL redis.call('llen','k') 1 k       | COMMAND
+          EVAL redis.pcall('get','other') 1 k   | SEVERAL_KEYS
+          EVAL return(1) 2 a b                  | SEVERAL_KEYS
+          MULTI; INCR a; INCR b; EXEC           | SEVERAL_KEYS
+          EVAL return(cjson.encode(1)) 1 k      | SCRIPT
+          EVAL return(unpack({},1,1e6)) 1 k     | SCRIPT
+          SCRIPT LOAD return(cjson.encode(1))   | SCRIPT
+          SET k v EXAT 253402300800             | LIMIT
+          EVALSHA 0 1 k; CLUSTER NODES; GET     |
+          CLIENT MAINT_NOTIFICATIONS ON; EXEC   |
+          """)
   void countsEachRefusalOnceUnlessRedisRefusesToo(String commands, Reason expected) {
     List<Long> before = Stream.of(Reason.values()).map(RedisLibrariesTest::refusals).toList();
     redis.calls(commands.split("; "));

@@ -82,10 +82,8 @@ class RedisProtectionTest {
     server.interceptor = RunningRedisServer.NONE;
     server.http.access.levels(NodeLevel.OFF, ClientLevel.ACCEPT, AccessLevel.OFF);
     await()
-        .until(
-            () ->
-                server.http.shared.memory().taken() == 0
-                    && server.http.shared.inFlight().count() == 0);
+        .until(() ->
+            server.http.shared.memory().taken() == 0 && server.http.shared.inFlight().count() == 0);
   }
 
   private static RedisConnection enforced(Set<Permission> permissions) {

@@ -63,12 +63,11 @@ class RedisRingTest {
     List<Callable<List<String>>> clients = new ArrayList<>();
     for (int i = 0; i < 48; i++) {
       int member = i % 3;
-      clients.add(
-          () -> {
-            try (RedisConnection redis = ring.connectRedis(member)) {
-              return Stream.generate(() -> redis.call("INCR hot")).limit(20).toList();
-            }
-          });
+      clients.add(() -> {
+        try (RedisConnection redis = ring.connectRedis(member)) {
+          return Stream.generate(() -> redis.call("INCR hot")).limit(20).toList();
+        }
+      });
     }
     ExecutorService threads = Executors.newFixedThreadPool(clients.size());
     List<String> numbers = new ArrayList<>();
@@ -131,10 +130,9 @@ class RedisRingTest {
       // The operating system frees the port only when the thread that accepts has woken up.
       await()
           .atMost(Duration.ofMinutes(2))
-          .untilAsserted(
-              () ->
-                  assertThatThrownBy(() -> ring.connectRedis(1).close())
-                      .hasCauseInstanceOf(ConnectException.class));
+          .untilAsserted(() ->
+              assertThatThrownBy(() -> ring.connectRedis(1).close())
+                  .hasCauseInstanceOf(ConnectException.class));
       awaitAllKeys(majority, "new");
     } finally {
       ring.separate(1);

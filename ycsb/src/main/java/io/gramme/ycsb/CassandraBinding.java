@@ -64,12 +64,10 @@ public final class CassandraBinding extends StoreBinding {
             .addContactPoints(nodes)
             .withLocalDatacenter("datacenter1")
             // Without a distance, the driver chooses one.
-            .withNodeDistanceEvaluator(
-                (node, local) ->
-                    usesOnlyGivenNodes()
-                            && !nodes.contains(node.getBroadcastRpcAddress().orElseThrow())
-                        ? NodeDistance.IGNORED
-                        : null)
+            .withNodeDistanceEvaluator((node, local) ->
+                usesOnlyGivenNodes() && !nodes.contains(node.getBroadcastRpcAddress().orElseThrow())
+                    ? NodeDistance.IGNORED
+                    : null)
             .withConfigLoader(
                 DriverConfigLoader.programmaticBuilder()
                     .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, TIMEOUT)
@@ -93,31 +91,29 @@ public final class CassandraBinding extends StoreBinding {
 
   @Override
   public void cleanup() {
-    SHARED.release(
-        last -> {
-          last.close();
-          PREPARED.clear();
-        });
+    SHARED.release(last -> {
+      last.close();
+      PREPARED.clear();
+    });
   }
 
   @Override
   public Status read(
       String table, String key, Set<String> wanted, Map<String, ByteIterator> result) {
     Collection<String> columns = wanted == null ? fields : wanted;
-    return status(
-        () -> {
-          PreparedStatement select =
-              prepared(
-                  "SELECT %s FROM %s.%s WHERE id = ?"
-                      .formatted(String.join(", ", columns), KEYSPACE, table));
-          Row row = session.execute(select.bind(key)).one();
-          if (row == null) return Status.NOT_FOUND;
-          for (String column : columns) {
-            ByteBuffer value = row.getByteBuffer(column);
-            if (value != null) result.put(column, new ByteArrayByteIterator(bytes(value)));
-          }
-          return Status.OK;
-        });
+    return status(() -> {
+      PreparedStatement select =
+          prepared(
+              "SELECT %s FROM %s.%s WHERE id = ?"
+                  .formatted(String.join(", ", columns), KEYSPACE, table));
+      Row row = session.execute(select.bind(key)).one();
+      if (row == null) return Status.NOT_FOUND;
+      for (String column : columns) {
+        ByteBuffer value = row.getByteBuffer(column);
+        if (value != null) result.put(column, new ByteArrayByteIterator(bytes(value)));
+      }
+      return Status.OK;
+    });
   }
 
   /** Cassandra writes only the given fields, so an update is an insert. */
@@ -129,33 +125,31 @@ public final class CassandraBinding extends StoreBinding {
   @Override
   public Status insert(String table, String key, Map<String, ByteIterator> values) {
     Map<String, ByteIterator> sorted = new TreeMap<>(values);
-    return status(
-        () -> {
-          PreparedStatement insert =
-              prepared(
-                  "INSERT INTO %s.%s (id, %s) VALUES (?%s)"
-                      .formatted(
-                          KEYSPACE,
-                          table,
-                          String.join(", ", sorted.keySet()),
-                          ", ?".repeat(sorted.size())));
-          BoundStatementBuilder bound = insert.boundStatementBuilder().setString(0, key);
-          int index = 1;
-          for (ByteIterator value : sorted.values())
-            bound = bound.setByteBuffer(index++, ByteBuffer.wrap(value.toArray()));
-          session.execute(bound.build());
-          return Status.OK;
-        });
+    return status(() -> {
+      PreparedStatement insert =
+          prepared(
+              "INSERT INTO %s.%s (id, %s) VALUES (?%s)"
+                  .formatted(
+                      KEYSPACE,
+                      table,
+                      String.join(", ", sorted.keySet()),
+                      ", ?".repeat(sorted.size())));
+      BoundStatementBuilder bound = insert.boundStatementBuilder().setString(0, key);
+      int index = 1;
+      for (ByteIterator value : sorted.values())
+        bound = bound.setByteBuffer(index++, ByteBuffer.wrap(value.toArray()));
+      session.execute(bound.build());
+      return Status.OK;
+    });
   }
 
   @Override
   public Status delete(String table, String key) {
-    return status(
-        () -> {
-          session.execute(
-              prepared("DELETE FROM %s.%s WHERE id = ?".formatted(KEYSPACE, table)).bind(key));
-          return Status.OK;
-        });
+    return status(() -> {
+      session.execute(
+          prepared("DELETE FROM %s.%s WHERE id = ?".formatted(KEYSPACE, table)).bind(key));
+      return Status.OK;
+    });
   }
 
   private PreparedStatement prepared(String query) {

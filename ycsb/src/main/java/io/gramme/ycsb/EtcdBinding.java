@@ -60,20 +60,18 @@ public final class EtcdBinding extends StoreBinding {
   @Override
   public Status read(
       String table, String key, Set<String> wanted, Map<String, ByteIterator> result) {
-    return status(
-        () -> {
-          List<KeyValue> values = await(client.getKVClient().get(name(table, key))).getKvs();
-          return found(values.isEmpty() ? Map.of() : decoded(values.get(0)), wanted, result);
-        });
+    return status(() -> {
+      List<KeyValue> values = await(client.getKVClient().get(name(table, key))).getKvs();
+      return found(values.isEmpty() ? Map.of() : decoded(values.get(0)), wanted, result);
+    });
   }
 
   @Override
   public Status insert(String table, String key, Map<String, ByteIterator> values) {
-    return status(
-        () -> {
-          await(client.getKVClient().put(name(table, key), encoded(values)));
-          return Status.OK;
-        });
+    return status(() -> {
+      await(client.getKVClient().put(name(table, key), encoded(values)));
+      return Status.OK;
+    });
   }
 
   /** Only an update of all fields is a write of a value. */
@@ -84,11 +82,10 @@ public final class EtcdBinding extends StoreBinding {
 
   @Override
   public Status delete(String table, String key) {
-    return status(
-        () -> {
-          await(client.getKVClient().delete(name(table, key)));
-          return Status.OK;
-        });
+    return status(() -> {
+      await(client.getKVClient().delete(name(table, key)));
+      return Status.OK;
+    });
   }
 
   @Override

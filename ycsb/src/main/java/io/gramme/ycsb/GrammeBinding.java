@@ -27,11 +27,10 @@ public sealed class GrammeBinding extends ClientBinding permits ConsistentBindin
 
   @Override
   public Status insert(String table, String key, Map<String, ByteIterator> values) {
-    return status(
-        () -> {
-          bucket(table).put(key, bytes(values));
-          return Status.OK;
-        });
+    return status(() -> {
+      bucket(table).put(key, bytes(values));
+      return Status.OK;
+    });
   }
 
   /** An update of some fields has to read the others. */
@@ -39,28 +38,26 @@ public sealed class GrammeBinding extends ClientBinding permits ConsistentBindin
   public Status update(String table, String key, Map<String, ByteIterator> values) {
     if (values.size() == fields) return insert(table, key, values);
     Map<String, byte[]> changed = bytes(values);
-    return status(
-        () -> {
-          bucket(table)
-              .update(
-                  key,
-                  Map.of(),
-                  before -> {
-                    Map<String, byte[]> after = new HashMap<>(before);
-                    after.putAll(changed);
-                    return after;
-                  });
-          return Status.OK;
-        });
+    return status(() -> {
+      bucket(table)
+          .update(
+              key,
+              Map.of(),
+              before -> {
+                Map<String, byte[]> after = new HashMap<>(before);
+                after.putAll(changed);
+                return after;
+              });
+      return Status.OK;
+    });
   }
 
   @Override
   public Status delete(String table, String key) {
-    return status(
-        () -> {
-          bucket(table).delete(key);
-          return Status.OK;
-        });
+    return status(() -> {
+      bucket(table).delete(key);
+      return Status.OK;
+    });
   }
 
   BucketName nameOf(String table) {

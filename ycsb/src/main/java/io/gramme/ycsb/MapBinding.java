@@ -25,16 +25,15 @@ public final class MapBinding extends ClientBinding {
   @Override
   public Status read(
       String table, String key, Set<String> wanted, Map<String, ByteIterator> result) {
-    return status(
-        () -> {
-          MapFields found = map(table, key).read();
-          for (String name : found.names()) {
-            String field = name.substring(0, name.length() - REGISTER.length());
-            if (wanted == null || wanted.contains(field))
-              result.put(field, new StringByteIterator(found.register(field).orElseThrow()));
-          }
-          return found.names().isEmpty() ? Status.NOT_FOUND : Status.OK;
-        });
+    return status(() -> {
+      MapFields found = map(table, key).read();
+      for (String name : found.names()) {
+        String field = name.substring(0, name.length() - REGISTER.length());
+        if (wanted == null || wanted.contains(field))
+          result.put(field, new StringByteIterator(found.register(field).orElseThrow()));
+      }
+      return found.names().isEmpty() ? Status.NOT_FOUND : Status.OK;
+    });
   }
 
   @Override
@@ -44,11 +43,10 @@ public final class MapBinding extends ClientBinding {
 
   @Override
   public Status update(String table, String key, Map<String, ByteIterator> values) {
-    return status(
-        () -> {
-          map(table, key).update(change -> assign(change, values));
-          return Status.OK;
-        });
+    return status(() -> {
+      map(table, key).update(change -> assign(change, values));
+      return Status.OK;
+    });
   }
 
   private static MapChange assign(MapChange change, Map<String, ByteIterator> values) {
@@ -58,11 +56,10 @@ public final class MapBinding extends ClientBinding {
 
   @Override
   public Status delete(String table, String key) {
-    return status(
-        () -> {
-          client().bucket(bucket(table), Codec.bytes()).delete(key);
-          return Status.OK;
-        });
+    return status(() -> {
+      client().bucket(bucket(table), Codec.bytes()).delete(key);
+      return Status.OK;
+    });
   }
 
   private RemoteMap map(String table, String key) {

@@ -48,12 +48,11 @@ public final class RiakBinding extends StoreBinding {
     List<RiakNode> nodes =
         Stream.of(getProperties().getProperty(NODES, "127.0.0.1:8087").split(","))
             .map(node -> node.split(":"))
-            .map(
-                parts ->
-                    new RiakNode.Builder()
-                        .withRemoteAddress(parts[0])
-                        .withRemotePort(Integer.parseInt(parts[1]))
-                        .build())
+            .map(parts ->
+                new RiakNode.Builder()
+                    .withRemoteAddress(parts[0])
+                    .withRemotePort(Integer.parseInt(parts[1]))
+                    .build())
             .toList();
     RiakCluster cluster = new RiakCluster.Builder(nodes).build();
     cluster.start();
@@ -68,23 +67,20 @@ public final class RiakBinding extends StoreBinding {
   @Override
   public Status read(
       String table, String key, Set<String> wanted, Map<String, ByteIterator> result) {
-    return status(
-        () -> {
-          List<RiakObject> values =
-              execute(new FetchValue.Builder(location(table, key)).build()).getValues();
-          if (values.size() > 1) return Status.UNEXPECTED_STATE;
-          return found(values.isEmpty() ? Map.of() : decoded(values.get(0)), wanted, result);
-        });
+    return status(() -> {
+      List<RiakObject> values =
+          execute(new FetchValue.Builder(location(table, key)).build()).getValues();
+      if (values.size() > 1) return Status.UNEXPECTED_STATE;
+      return found(values.isEmpty() ? Map.of() : decoded(values.get(0)), wanted, result);
+    });
   }
 
   @Override
   public Status insert(String table, String key, Map<String, ByteIterator> values) {
-    return status(
-        () -> {
-          execute(
-              new StoreValue.Builder(encoded(values)).withLocation(location(table, key)).build());
-          return Status.OK;
-        });
+    return status(() -> {
+      execute(new StoreValue.Builder(encoded(values)).withLocation(location(table, key)).build());
+      return Status.OK;
+    });
   }
 
   /** Only an update of all fields is a write of a value. */
@@ -95,11 +91,10 @@ public final class RiakBinding extends StoreBinding {
 
   @Override
   public Status delete(String table, String key) {
-    return status(
-        () -> {
-          execute(new DeleteValue.Builder(location(table, key)).build());
-          return Status.OK;
-        });
+    return status(() -> {
+      execute(new DeleteValue.Builder(location(table, key)).build());
+      return Status.OK;
+    });
   }
 
   @Override

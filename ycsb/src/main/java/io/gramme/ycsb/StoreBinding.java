@@ -44,11 +44,10 @@ abstract class StoreBinding extends DB {
    */
   static Status found(
       Map<String, byte[]> record, Set<String> wanted, Map<String, ByteIterator> result) {
-    record.forEach(
-        (field, value) -> {
-          if (wanted == null || wanted.contains(field))
-            result.put(field, new ByteArrayByteIterator(value));
-        });
+    record.forEach((field, value) -> {
+      if (wanted == null || wanted.contains(field))
+        result.put(field, new ByteArrayByteIterator(value));
+    });
     return record.isEmpty() ? Status.NOT_FOUND : Status.OK;
   }
 

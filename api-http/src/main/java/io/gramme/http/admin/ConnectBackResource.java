@@ -76,11 +76,10 @@ public final class ConnectBackResource {
               threads));
     return CompletableFuture.allOf(checks.toArray(CompletableFuture[]::new))
         .thenApply(all -> checks.stream().flatMap(each -> each.join().stream()).toList())
-        .whenComplete(
-            (reached, failure) -> {
-              threads.shutdown();
-              permits.release();
-            });
+        .whenComplete((reached, failure) -> {
+          threads.shutdown();
+          permits.release();
+        });
   }
 
   private static boolean sends(InetSocketAddress address, String token) {

@@ -142,13 +142,11 @@ final class Document {
   /** The networks of a user; none if the field is missing. */
   List<Network> networks(String name) {
     return texts(name, false).stream()
-        .map(
-            text ->
-                Network.parse(text)
-                    .orElseThrow(
-                        () ->
-                            new IllegalArgumentException(
-                                "\"" + text + "\" is not a network, as for example 10.1.0.0/16")))
+        .map(text ->
+            Network.parse(text)
+                .orElseThrow(() ->
+                    new IllegalArgumentException(
+                        "\"" + text + "\" is not a network, as for example 10.1.0.0/16")))
         .toList();
   }
 
@@ -172,10 +170,9 @@ final class Document {
   ChangeId changeId() {
     if (!has(ChangeId.FIELD)) return ChangeId.NONE;
     return ChangeId.parse(text(ChangeId.FIELD))
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "\"" + ChangeId.FIELD + "\" must be 16 random hexadecimal digits"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "\"" + ChangeId.FIELD + "\" must be 16 random hexadecimal digits"));
   }
 
   /** A new password; empty if the field is missing. */
@@ -196,10 +193,9 @@ final class Document {
     for (String text : texts(name, true))
       permissions.add(
           Permission.parse(text)
-              .orElseThrow(
-                  () ->
-                      new IllegalArgumentException(
-                          "\"" + text + "\" is not a permission; use " + PERMISSIONS)));
+              .orElseThrow(() ->
+                  new IllegalArgumentException(
+                      "\"" + text + "\" is not a permission; use " + PERMISSIONS)));
     return permissions;
   }
 
@@ -230,15 +226,14 @@ final class Document {
   <L extends Enum<L> & Level> L level(String name, Class<L> levels) {
     String text = text(name);
     return Level.parse(levels, text)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "\""
-                        + new Excerpt(text)
-                        + "\" is not a level; use "
-                        + Arrays.stream(levels.getEnumConstants())
-                            .map(Level::text)
-                            .collect(Collectors.joining(", "))));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "\""
+                    + new Excerpt(text)
+                    + "\" is not a level; use "
+                    + Arrays.stream(levels.getEnumConstants())
+                        .map(Level::text)
+                        .collect(Collectors.joining(", "))));
   }
 
   private int capacity() {

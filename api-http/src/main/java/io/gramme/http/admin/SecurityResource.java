@@ -100,22 +100,21 @@ public final class SecurityResource {
 
   private CompletionStage<AdminResult> change(Blockers blockers, Step step) {
     return state()
-        .thenCompose(
-            state -> {
-              List<String> reasons = blockers.of(state);
-              if (!reasons.isEmpty())
-                return CompletableFuture.completedStage(new AdminResult.Refused(reasons));
-              // The levels may have changed since the state was read.
-              SecurityLevels levels = services.access().catalog().levels();
-              SecurityLevels next = step.after(levels);
-              List<String> closed =
-                  next.stricter(levels).equals(next)
-                      ? List.of()
-                      : services.nodes().reasonsAgainstLowering();
-              return closed.isEmpty()
-                  ? services.access().setLevels(next).thenCompose(this::shownAfter)
-                  : CompletableFuture.completedStage(new AdminResult.Refused(closed));
-            });
+        .thenCompose(state -> {
+          List<String> reasons = blockers.of(state);
+          if (!reasons.isEmpty())
+            return CompletableFuture.completedStage(new AdminResult.Refused(reasons));
+          // The levels may have changed since the state was read.
+          SecurityLevels levels = services.access().catalog().levels();
+          SecurityLevels next = step.after(levels);
+          List<String> closed =
+              next.stricter(levels).equals(next)
+                  ? List.of()
+                  : services.nodes().reasonsAgainstLowering();
+          return closed.isEmpty()
+              ? services.access().setLevels(next).thenCompose(this::shownAfter)
+              : CompletableFuture.completedStage(new AdminResult.Refused(closed));
+        });
   }
 
   private CompletionStage<AdminResult> shownAfter(AdminResult result) {
@@ -124,15 +123,12 @@ public final class SecurityResource {
 
   private CompletionStage<AdminResult> shown() {
     return state()
-        .thenCompose(
-            state ->
-                SecurityState.next(state.nodes(), NodeLevel.values())
-                    .map(services.nodes()::blockers)
-                    .orElseGet(() -> CompletableFuture.completedStage(List.of()))
-                    .thenApply(
-                        blockers ->
-                            new AdminResult.Done(
-                                state.document(blockers, services.access().isBehind()))));
+        .thenCompose(state ->
+            SecurityState.next(state.nodes(), NodeLevel.values())
+                .map(services.nodes()::blockers)
+                .orElseGet(() -> CompletableFuture.completedStage(List.of()))
+                .thenApply(blockers ->
+                    new AdminResult.Done(state.document(blockers, services.access().isBehind()))));
   }
 
   /** Asks all members at the same time. */
@@ -143,14 +139,13 @@ public final class SecurityResource {
     MemberState own =
         new MemberState(self.id(), true, self.tls().isPresent(), self.tls(), counts.all());
     return CompletableFuture.allOf(members.toArray(CompletableFuture[]::new))
-        .thenApply(
-            all ->
-                new SecurityState(
-                    services.nodes().level(),
-                    services.access().catalog(),
-                    Stream.concat(Stream.of(own), members.stream().map(CompletableFuture::join))
-                        .sorted((a, b) -> a.id().compareTo(b.id()))
-                        .toList()));
+        .thenApply(all ->
+            new SecurityState(
+                services.nodes().level(),
+                services.access().catalog(),
+                Stream.concat(Stream.of(own), members.stream().map(CompletableFuture::join))
+                    .sorted((a, b) -> a.id().compareTo(b.id()))
+                    .toList()));
   }
 
   private CompletableFuture<MemberState> state(MemberStatus member) {

@@ -47,11 +47,10 @@ record UserReview(AccessCatalog catalog, UserList listed) {
     Hasher all = Hashing.sha256().newHasher().putUnencodedChars(listed.users().toString());
     new TreeMap<>(catalog.users())
         .values()
-        .forEach(
-            user -> {
-              all.putLong(user.id()).putBytes(user.password().hash().bytes());
-              user.secrets().forEach(secret -> all.putBytes(secret.hash().bytes()));
-            });
+        .forEach(user -> {
+          all.putLong(user.id()).putBytes(user.password().hash().bytes());
+          user.secrets().forEach(secret -> all.putBytes(secret.hash().bytes()));
+        });
     return all.hash().toString().substring(0, DIGITS);
   }
 }

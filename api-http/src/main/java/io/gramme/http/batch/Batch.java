@@ -85,15 +85,14 @@ final class Batch {
     var bounds = new KeyWindow.Bounds(body.keys().size(), MAX_RESULT_BYTES, reading.timeout());
     KeyWindow.Request<Result> each = body.isRead() ? this::read : this::write;
     return new DeferredResponse.LaterAny(
-        checked.thenApply(
-            all ->
-                node.windows()
-                    .run(
-                        request,
-                        bounds,
-                        otherBytes(),
-                        each,
-                        first -> CompletableFuture.completedStage(response(first)))));
+        checked.thenApply(all ->
+            node.windows()
+                .run(
+                    request,
+                    bounds,
+                    otherBytes(),
+                    each,
+                    first -> CompletableFuture.completedStage(response(first)))));
   }
 
   /** The response has a result for each key that was not begun, with the key of the request. */
@@ -109,12 +108,11 @@ final class Batch {
     MeasuredRequest measured = MeasuredRequest.begin(node.metrics(), Operation.GET, path.type());
     return node.store()
         .get(new Key(path.toBucket(), name), reading.within(timeout))
-        .thenApply(
-            outcome -> {
-              measured.endRead(outcome, results.statusOf(outcome));
-              Body json = results.ofRead(results.keys().begin(name), outcome);
-              return new Result(json, json.size());
-            });
+        .thenApply(outcome -> {
+          measured.endRead(outcome, results.statusOf(outcome));
+          Body json = results.ofRead(results.keys().begin(name), outcome);
+          return new Result(json, json.size());
+        });
   }
 
   private CompletionStage<Result> write(int place, Duration timeout) {

@@ -63,11 +63,10 @@ public final class KeyWindows {
     CompletionStage<Response> response =
         window
             .run()
-            .thenCompose(
-                results ->
-                    results.isEmpty() && bounds.keys() > 0
-                        ? CompletableFuture.completedStage(Response.overloaded(memory.refusal()))
-                        : respond.apply(results))
+            .thenCompose(results ->
+                results.isEmpty() && bounds.keys() > 0
+                    ? CompletableFuture.completedStage(Response.overloaded(memory.refusal()))
+                    : respond.apply(results))
             // The server makes its own reservation for the response.
             .whenComplete((done, failure) -> memory.release());
     request.client().whenDisconnected().thenRun(window::stop);

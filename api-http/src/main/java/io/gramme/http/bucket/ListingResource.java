@@ -141,15 +141,14 @@ public final class ListingResource {
     if (request.method().equals("HEAD")) return new DeferredResponse.Chunked(Response.JSON, stream);
     CompletionStage<Outcome> first = pages.next(NamePages.STREAMED_NAMES);
     return new DeferredResponse.LaterAny(
-        first.thenApply(
-            outcome -> {
-              if (outcome instanceof Listing.Refused refused
-                  && !(refused.why() instanceof Refusal.TimedOut))
-                return DeferredResponse.now(refusal(refused));
-              stream.begin(fields, outcome);
-              request.client().whenDisconnected().thenRun(stream::end);
-              return new DeferredResponse.Chunked(Response.JSON, stream);
-            }));
+        first.thenApply(outcome -> {
+          if (outcome instanceof Listing.Refused refused
+              && !(refused.why() instanceof Refusal.TimedOut))
+            return DeferredResponse.now(refusal(refused));
+          stream.begin(fields, outcome);
+          request.client().whenDisconnected().thenRun(stream::end);
+          return new DeferredResponse.Chunked(Response.JSON, stream);
+        }));
   }
 
   private static Response refusal(Listing.Refused refused) {

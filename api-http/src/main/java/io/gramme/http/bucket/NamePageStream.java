@@ -42,11 +42,10 @@ final class NamePageStream implements DeferredResponse.ChunkSource {
     if (!ready.isEmpty()) return CompletableFuture.completedStage(ready.remove());
     return pages
         .next(NamePages.STREAMED_NAMES)
-        .thenCompose(
-            outcome -> {
-              add(outcome);
-              return next();
-            });
+        .thenCompose(outcome -> {
+          add(outcome);
+          return next();
+        });
   }
 
   @Override

@@ -46,12 +46,11 @@ final class PageAttempts implements Attempts<Supplier<Response>> {
     MeasuredRequest measured = measurements.get();
     return feeds
         .page(next)
-        .thenApply(
-            outcome -> {
-              Supplier<Response> response = () -> measured.endingWith(responses.of(outcome));
-              if (!(outcome instanceof Page page)) return new Result<>(response, true);
-              next = next.after(page);
-              return new Result<>(response, !page.changes().isEmpty());
-            });
+        .thenApply(outcome -> {
+          Supplier<Response> response = () -> measured.endingWith(responses.of(outcome));
+          if (!(outcome instanceof Page page)) return new Result<>(response, true);
+          next = next.after(page);
+          return new Result<>(response, !page.changes().isEmpty());
+        });
   }
 }

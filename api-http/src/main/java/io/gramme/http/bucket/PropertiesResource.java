@@ -140,10 +140,9 @@ public final class PropertiesResource {
               400,
               BAD_FORM
                   + UnknownPart.fieldIn(document.keySet(), List.of("props"))
-                      .filter(
-                          any ->
-                              document.size() == 1
-                                  && document.values().iterator().next() instanceof Map)
+                      .filter(any ->
+                          document.size() == 1
+                              && document.values().iterator().next() instanceof Map)
                       .map(it -> "\n" + it.sentence() + "\n")
                       .orElse("")));
     for (String name : document.keySet())

@@ -48,11 +48,10 @@ public final class TypesResource {
     Map<String, List<Object>> byType = new HashMap<>();
     buckets.ownProperties().entrySet().stream()
         .sorted(Comparator.comparing(it -> it.getKey().name()))
-        .forEach(
-            it ->
-                byType
-                    .computeIfAbsent(it.getKey().type(), first -> new ArrayList<>())
-                    .add(shown(it.getKey().name(), it.getValue())));
+        .forEach(it ->
+            byType
+                .computeIfAbsent(it.getKey().type(), first -> new ArrayList<>())
+                .add(shown(it.getKey().name(), it.getValue())));
     for (String name : buckets.types()) {
       Map<String, Object> type = new LinkedHashMap<>();
       type.put("name", name);

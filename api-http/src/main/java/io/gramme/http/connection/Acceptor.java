@@ -147,13 +147,12 @@ final class Acceptor implements Runnable {
   /** Stops to accept connections. The stage completes when the address is free. */
   CompletionStage<Done> unbind() {
     CompletableFuture<Done> unbound = new CompletableFuture<>();
-    execute(
-        () -> {
-          Sockets.close(server);
-          // The selector holds the address until its next selection.
-          selectNow();
-          unbound.complete(Done.getInstance());
-        });
+    execute(() -> {
+      Sockets.close(server);
+      // The selector holds the address until its next selection.
+      selectNow();
+      unbound.complete(Done.getInstance());
+    });
     return unbound;
   }
 

@@ -136,12 +136,11 @@ final class Connection implements Client, Order.Receiver {
   @Override
   public <T> CompletionStage<T> untimed(CompletionStage<T> wait) {
     isWaiting = true;
-    return wait.whenComplete(
-        (result, failure) -> {
-          sinceNanos = System.nanoTime();
-          requestStartNanos = sinceNanos;
-          isWaiting = false;
-        });
+    return wait.whenComplete((result, failure) -> {
+      sinceNanos = System.nanoTime();
+      requestStartNanos = sinceNanos;
+      isWaiting = false;
+    });
   }
 
   /** Whether the request waits for a change, and no response is being sent. */

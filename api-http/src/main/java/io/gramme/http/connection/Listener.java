@@ -105,13 +105,12 @@ public final class Listener {
   private CompletionStage<ActorRef> starter() {
     ExtendedActorSystem classic = (ExtendedActorSystem) Adapter.toClassic(system);
     return Sockets.of(classic, settings.library().getSocketOptions())
-        .thenApply(
-            sockets ->
-                classic.systemActorOf(
-                    Props.create(
-                        StreamStarter.class,
-                        () -> new StreamStarter((socket, first) -> serve(socket, first, sockets))),
-                    "http-streams-" + UUID.randomUUID()));
+        .thenApply(sockets ->
+            classic.systemActorOf(
+                Props.create(
+                    StreamStarter.class,
+                    () -> new StreamStarter((socket, first) -> serve(socket, first, sockets))),
+                "http-streams-" + UUID.randomUUID()));
   }
 
   private Binding open(ActorRef starter, InetSocketAddress address) {

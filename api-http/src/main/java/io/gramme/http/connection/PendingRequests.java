@@ -92,11 +92,10 @@ final class PendingRequests {
     request
         .response()
         .apply(plain.entity())
-        .whenComplete(
-            (done, failure) -> {
-              if (failure == null) response.complete(done);
-              else response.completeExceptionally(failure);
-            });
+        .whenComplete((done, failure) -> {
+          if (failure == null) response.complete(done);
+          else response.completeExceptionally(failure);
+        });
     current = Optional.of(response);
     return response;
   }

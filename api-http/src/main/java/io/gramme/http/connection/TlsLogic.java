@@ -79,12 +79,11 @@ final class TlsLogic extends GraphStageLogic {
   private void compute() {
     isComputing = true;
     Runnable task = channel.task();
-    tls.compute(
-        () -> {
-          if (isAbandoned) return;
-          task.run();
-          computed.invoke(Done.getInstance());
-        });
+    tls.compute(() -> {
+      if (isAbandoned) return;
+      task.run();
+      computed.invoke(Done.getInstance());
+    });
   }
 
   private void onComputed() {

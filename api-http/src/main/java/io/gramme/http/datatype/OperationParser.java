@@ -98,11 +98,10 @@ record OperationParser(int precision) {
     Object updates = operations.getOrDefault("update", Map.of());
     if (!(updates instanceof Map<?, ?> fields))
       throw new IllegalArgumentException("update needs an object with one entry for each field");
-    fields.forEach(
-        (name, change) -> {
-          Field field = field(name);
-          updated.put(field, parse(field.type(), change, maps + 1));
-        });
+    fields.forEach((name, change) -> {
+      Field field = field(name);
+      updated.put(field, parse(field.type(), change, maps + 1));
+    });
     SortedSet<Field> removed = new TreeSet<>();
     Object removes = operations.getOrDefault("remove", List.of());
     // null is no name, and List.of does not accept it.
@@ -114,11 +113,10 @@ record OperationParser(int precision) {
 
   private static Field field(Object name) {
     return Field.parse(text(name))
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "the name of a field ends with _counter, _set, _register, _flag or _map: "
-                        + new Excerpt(String.valueOf(name))));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "the name of a field ends with _counter, _set, _register, _flag or _map: "
+                    + new Excerpt(String.valueOf(name))));
   }
 
   private static Blob register(Object json) {

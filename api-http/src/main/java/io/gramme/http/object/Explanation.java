@@ -66,12 +66,11 @@ record Explanation(Trace trace) {
         .toCompletableFuture()
         .copy()
         .completeOnTimeout(trace, MAX_REPAIR_SECONDS, TimeUnit.SECONDS)
-        .thenApply(
-            done -> {
-              Map<String, Object> document = document(done.events(), done.omitted());
-              document.put("status", response.status());
-              return Response.json(200, document);
-            });
+        .thenApply(done -> {
+          Map<String, Object> document = document(done.events(), done.omitted());
+          document.put("status", response.status());
+          return Response.json(200, document);
+        });
   }
 
   /** The first events that fit into the header, and the number of those that do not. */

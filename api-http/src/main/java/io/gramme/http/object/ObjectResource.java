@@ -186,10 +186,8 @@ public final class ObjectResource {
         .accept()
         .choose(Response.TEXT, Representation.MULTIPART)
         .map(form -> form.equals(Response.TEXT) ? shown.list() : shown.multipart())
-        .orElseGet(
-            () ->
-                Response.notAcceptable(
-                    ACCEPT, Response.TEXT, Representation.MULTIPART, Response.JSON));
+        .orElseGet(() ->
+            Response.notAcceptable(ACCEPT, Response.TEXT, Representation.MULTIPART, Response.JSON));
   }
 
   /** Riak's clients name JSON too, but never with a higher weight than the forms of Riak. */

@@ -91,9 +91,8 @@ public final class OperatorsPage {
   private static Optional<String> preactInWebJar() {
     return bytes("/META-INF/maven/org.webjars.npm/preact/pom.properties")
         .flatMap(properties -> VERSION.matcher(properties.text()).results().findFirst())
-        .map(
-            version ->
-                "/META-INF/resources/webjars/preact/" + version.group(1) + "/dist/preact.mjs");
+        .map(version ->
+            "/META-INF/resources/webjars/preact/" + version.group(1) + "/dist/preact.mjs");
   }
 
   private static Optional<Blob> bytes(String name) {

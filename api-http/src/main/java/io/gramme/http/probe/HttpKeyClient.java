@@ -28,9 +28,8 @@ public record HttpKeyClient(HttpPeerProbe http) implements KeyClient {
   public CompletionStage<AdminResult> enrol(JoinToken token, EnrolmentRequest request) {
     String address = token.address().value();
     return http.postWith(trusting(token), address, "/internal/enrol", request)
-        .handle(
-            (response, failure) ->
-                failure == null ? result(address, response, Enrolled.class) : of(failure, address));
+        .handle((response, failure) ->
+            failure == null ? result(address, response, Enrolled.class) : of(failure, address));
   }
 
   private static AdminResult of(Throwable failure, String address) {
@@ -56,13 +55,12 @@ public record HttpKeyClient(HttpPeerProbe http) implements KeyClient {
     return response
         .flatMap(it -> it.document(success))
         .<AdminResult>map(AdminResult.Done::new)
-        .or(
-            () ->
-                response
-                    .flatMap(it -> Documents.tryRead(it.tree(), Rejection.class))
-                    .map(Rejection::refused)
-                    .filter(reasons -> !reasons.isEmpty())
-                    .map(AdminResult.Refused::new))
+        .or(() ->
+            response
+                .flatMap(it -> Documents.tryRead(it.tree(), Rejection.class))
+                .map(Rejection::refused)
+                .filter(reasons -> !reasons.isEmpty())
+                .map(AdminResult.Refused::new))
         .orElseGet(() -> new AdminResult.NoAnswer("the node at " + address));
   }
 

@@ -213,10 +213,9 @@ public final class HttpPeerProbe implements AutoCloseable {
     HttpClient client = connect(Optional.of(trust)).client();
     return CompletableFuture.supplyAsync(
             () -> posting(document).apply(request("https://", hostPort, path)), threads)
-        .thenCompose(
-            request ->
-                client.sendAsync(
-                    request.timeout(FIRST_CONTACT).build(), head -> new BoundedBody(MAX_BYTES)))
+        .thenCompose(request ->
+            client.sendAsync(
+                request.timeout(FIRST_CONTACT).build(), head -> new BoundedBody(MAX_BYTES)))
         .orTimeout(FIRST_CONTACT.toMillis(), TimeUnit.MILLISECONDS)
         .thenApply(response -> read(response.statusCode(), response.body()));
   }
@@ -254,11 +253,10 @@ public final class HttpPeerProbe implements AutoCloseable {
   CompletionStage<Optional<PeerResponse>> send(
       String hostPort, String path, UnaryOperator<HttpRequest.Builder> form, Duration limit) {
     return sendTo(hostPort, path, form, limit, MAX_RING_BYTES)
-        .thenCompose(
-            response ->
-                response.filter(it -> it.status() == Status.NOT_FOUND).isEmpty()
-                    ? CompletableFuture.completedFuture(response)
-                    : sendToOperatorPort(hostPort, path, form, limit, response));
+        .thenCompose(response ->
+            response.filter(it -> it.status() == Status.NOT_FOUND).isEmpty()
+                ? CompletableFuture.completedFuture(response)
+                : sendToOperatorPort(hostPort, path, form, limit, response));
   }
 
   private CompletionStage<Optional<PeerResponse>> sendToOperatorPort(
@@ -268,12 +266,11 @@ public final class HttpPeerProbe implements AutoCloseable {
       Duration limit,
       Optional<PeerResponse> notFound) {
     return sendTo(hostPort, SELF, HttpRequest.Builder::GET, limit, MAX_BYTES)
-        .thenCompose(
-            self ->
-                selfIn(self)
-                    .flatMap(it -> it.operatorAddress(hostPort))
-                    .map(address -> sendTo(address, path, form, limit, MAX_RING_BYTES))
-                    .orElseGet(() -> CompletableFuture.completedFuture(notFound)));
+        .thenCompose(self ->
+            selfIn(self)
+                .flatMap(it -> it.operatorAddress(hostPort))
+                .map(address -> sendTo(address, path, form, limit, MAX_RING_BYTES))
+                .orElseGet(() -> CompletableFuture.completedFuture(notFound)));
   }
 
   private Duration requestTimeout() {
@@ -291,18 +288,16 @@ public final class HttpPeerProbe implements AutoCloseable {
     long end = System.nanoTime() + limit.toNanos();
     return handshakes
         .awaitEnd(hostPort, limit)
-        .thenCompose(
-            isReady -> {
-              Duration left = Duration.ofNanos(end - System.nanoTime());
-              return isReady && !left.isNegative() && !left.isZero()
-                  ? sendTo("https://", hostPort, path, form, left, maxBytes)
-                  : CompletableFuture.completedFuture(Optional.empty());
-            })
-        .thenCompose(
-            response ->
-                response.isPresent() || !scheme.mayBePlain()
-                    ? CompletableFuture.completedFuture(response)
-                    : sendTo("http://", hostPort, path, form, limit, maxBytes));
+        .thenCompose(isReady -> {
+          Duration left = Duration.ofNanos(end - System.nanoTime());
+          return isReady && !left.isNegative() && !left.isZero()
+              ? sendTo("https://", hostPort, path, form, left, maxBytes)
+              : CompletableFuture.completedFuture(Optional.empty());
+        })
+        .thenCompose(response ->
+            response.isPresent() || !scheme.mayBePlain()
+                ? CompletableFuture.completedFuture(response)
+                : sendTo("http://", hostPort, path, form, limit, maxBytes));
   }
 
   private CompletionStage<Optional<PeerResponse>> sendTo(
@@ -321,11 +316,10 @@ public final class HttpPeerProbe implements AutoCloseable {
     long end = System.nanoTime() + limit.toNanos();
     return names
         .exists(request.uri().getHost(), limit)
-        .thenCompose(
-            exists ->
-                exists
-                    ? exchange(hostPort, request, end - System.nanoTime(), maxBytes)
-                    : CompletableFuture.completedStage(Optional.empty()));
+        .thenCompose(exists ->
+            exists
+                ? exchange(hostPort, request, end - System.nanoTime(), maxBytes)
+                : CompletableFuture.completedStage(Optional.empty()));
   }
 
   private CompletionStage<Optional<PeerResponse>> exchange(
@@ -335,22 +329,21 @@ public final class HttpPeerProbe implements AutoCloseable {
     return exchange
         .copy()
         .orTimeout(limitNanos, TimeUnit.NANOSECONDS)
-        .handle(
-            (response, failure) -> {
-              if (failure != null) {
-                exchange.cancel(true);
-                if (request.uri().getScheme().equals("https")) onFailure(hostPort, failure);
-                return Optional.empty();
-              }
-              if (response.sslSession().isPresent()) scheme.onEncryptedResponse(hostPort);
-              Optional<PeerResponse> read = read(response.statusCode(), response.body());
-              Optional<NodeSelf> self =
-                  request.uri().getPath().equals(SELF) ? selfIn(read) : Optional.empty();
-              scheme.onResponse(
-                  hostPort, response.statusCode(), self.flatMap(NodeSelf::tls).isPresent());
-              self.ifPresent(it -> receive(response, it));
-              return read;
-            });
+        .handle((response, failure) -> {
+          if (failure != null) {
+            exchange.cancel(true);
+            if (request.uri().getScheme().equals("https")) onFailure(hostPort, failure);
+            return Optional.empty();
+          }
+          if (response.sslSession().isPresent()) scheme.onEncryptedResponse(hostPort);
+          Optional<PeerResponse> read = read(response.statusCode(), response.body());
+          Optional<NodeSelf> self =
+              request.uri().getPath().equals(SELF) ? selfIn(read) : Optional.empty();
+          scheme.onResponse(
+              hostPort, response.statusCode(), self.flatMap(NodeSelf::tls).isPresent());
+          self.ifPresent(it -> receive(response, it));
+          return read;
+        });
   }
 
   private HttpRequest.Builder request(String protocol, String hostPort, String path) {

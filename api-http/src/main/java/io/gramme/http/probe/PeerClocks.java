@@ -102,17 +102,15 @@ public final class PeerClocks {
     double own = wallMillis.getAsLong() - atNanos / NANOS_PER_MILLI;
     removeExpired(atNanos);
     List<MetricSample> all = new ArrayList<>();
-    samples.forEach(
-        (peer, last) ->
-            best(last)
-                .ifPresent(
-                    it -> {
-                      double ahead = (it.offsetMillis() - own) / MILLIS;
-                      all.add(new MetricSample(Metric.CLOCK_SKEW_SECONDS, peer.value(), ahead));
-                      all.add(
-                          new MetricSample(
-                              Metric.CLOCK_UNCERTAINTY_SECONDS, peer.value(), it.errorSeconds()));
-                    }));
+    samples.forEach((peer, last) ->
+        best(last)
+            .ifPresent(it -> {
+              double ahead = (it.offsetMillis() - own) / MILLIS;
+              all.add(new MetricSample(Metric.CLOCK_SKEW_SECONDS, peer.value(), ahead));
+              all.add(
+                  new MetricSample(
+                      Metric.CLOCK_UNCERTAINTY_SECONDS, peer.value(), it.errorSeconds()));
+            }));
     return all;
   }
 

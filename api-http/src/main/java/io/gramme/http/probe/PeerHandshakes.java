@@ -45,10 +45,9 @@ final class PeerHandshakes {
     if (inProgress.putIfAbsent(hostPort, handshake) != null) return;
     request
         .get()
-        .whenComplete(
-            (response, failure) -> {
-              inProgress.remove(hostPort);
-              handshake.complete(null);
-            });
+        .whenComplete((response, failure) -> {
+          inProgress.remove(hostPort);
+          handshake.complete(null);
+        });
   }
 }

@@ -59,9 +59,8 @@ public record RingHttpClient(HttpPeerProbe http)
       return CompletableFuture.completedStage(
           new Refused("a node without a ring can only join one: " + change));
     return http.post(hostAndPort, RING, RingExchange.ofNewNode(self.document(), replaced))
-        .thenApply(
-            response ->
-                response.map(RingHttpClient::replyOf).orElseGet(() -> withoutReply(hostAndPort)));
+        .thenApply(response ->
+            response.map(RingHttpClient::replyOf).orElseGet(() -> withoutReply(hostAndPort)));
   }
 
   private SeedClient.Reply withoutReply(String hostAndPort) {

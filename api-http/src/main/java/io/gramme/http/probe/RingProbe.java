@@ -26,24 +26,22 @@ public record RingProbe(HttpPeerProbe http, PeerClocks clocks) implements PeerPr
       String hostAndPort, NodeId asker, Predicate<ProbeAnswer> isPeer) {
     long startNanos = clocks.now();
     return http.probe(hostAndPort, asker)
-        .thenApply(
-            response -> {
-              Optional<ProbeAnswer> read = response.flatMap(RingProbe::read);
-              read.filter(isPeer).ifPresent(peer -> update(peer.id(), startNanos, response.get()));
-              return read;
-            });
+        .thenApply(response -> {
+          Optional<ProbeAnswer> read = response.flatMap(RingProbe::read);
+          read.filter(isPeer).ifPresent(peer -> update(peer.id(), startNanos, response.get()));
+          return read;
+        });
   }
 
   private void update(NodeId peer, long startNanos, NodeSelf self) {
     self.clockMillis()
-        .ifPresent(
-            millis ->
-                clocks.addSample(
-                    peer,
-                    startNanos,
-                    millis,
-                    self.clockJumpMillis(),
-                    self.clockConfirmed().orElse(false)));
+        .ifPresent(millis ->
+            clocks.addSample(
+                peer,
+                startNanos,
+                millis,
+                self.clockJumpMillis(),
+                self.clockConfirmed().orElse(false)));
   }
 
   /** Converts a response. Empty if the node is still starting, or if it is not a Gramme node. */

@@ -55,17 +55,16 @@ final class EmptyResults {
       sentences.add(
           "term_regex has characters that no term of a _text index has, because its terms are folded; write it in lower case");
     return isUnknown(query, pages)
-        .thenApply(
-            isUnknown -> {
-              if (isUnknown)
-                sentences.add(
-                    "the bucket %s of the type %s has no index %s; check these names"
-                        .formatted(
-                            new Excerpt(query.bucket().name().text()),
-                            query.bucket().type(),
-                            new Excerpt(query.range().index().bytes().text())));
-              return new Warnings(sentences).addedTo(response);
-            });
+        .thenApply(isUnknown -> {
+          if (isUnknown)
+            sentences.add(
+                "the bucket %s of the type %s has no index %s; check these names"
+                    .formatted(
+                        new Excerpt(query.bucket().name().text()),
+                        query.bucket().type(),
+                        new Excerpt(query.range().index().bytes().text())));
+          return new Warnings(sentences).addedTo(response);
+        });
   }
 
   private static List<String> mistakesIn(TermRange range) {
@@ -90,11 +89,10 @@ final class EmptyResults {
         .page(
             new Queries.PageRequest(
                 any, TermEntry.START, 1, pages.readQuorum(), timeout, Queries.Turn.FIRST))
-        .thenApply(
-            outcome -> {
-              boolean isEmpty = outcome instanceof Queries.Page page && page.entries().isEmpty();
-              if (!isEmpty) inUse.put(hash, true);
-              return isEmpty;
-            });
+        .thenApply(outcome -> {
+          boolean isEmpty = outcome instanceof Queries.Page page && page.entries().isEmpty();
+          if (!isEmpty) inUse.put(hash, true);
+          return isEmpty;
+        });
   }
 }

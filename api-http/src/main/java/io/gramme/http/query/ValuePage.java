@@ -93,13 +93,12 @@ record ValuePage(
   private CompletionStage<Result> read(TermEntry entry, Duration timeout) {
     long startNanos = System.nanoTime();
     return read(entry, reading.within(timeout).ofBatch())
-        .thenCompose(
-            first -> {
-              Duration left = timeout.minusNanos(System.nanoTime() - startNanos);
-              return first.isOmitted() && !first.isLast() && left.toMillis() > 0
-                  ? read(entry, reading.within(left))
-                  : CompletableFuture.completedStage(first);
-            });
+        .thenCompose(first -> {
+          Duration left = timeout.minusNanos(System.nanoTime() - startNanos);
+          return first.isOmitted() && !first.isLast() && left.toMillis() > 0
+              ? read(entry, reading.within(left))
+              : CompletableFuture.completedStage(first);
+        });
   }
 
   private CompletionStage<Result> read(TermEntry entry, ReadOptions options) {

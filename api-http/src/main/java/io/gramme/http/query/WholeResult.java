@@ -46,11 +46,10 @@ final class WholeResult {
       QueryPages pages, ResultForm form, long maxBytes, ByteBudget.Reservation memory) {
     ListDocument document = new ListDocument(Map.of(), form.name());
     WholeList.Source source =
-        pages.into(
-            results -> {
-              document.add(form.shown(results));
-              return document.size();
-            });
+        pages.into(results -> {
+          document.add(form.shown(results));
+          return document.size();
+        });
     return new WholeResult(pages, memory, new WholeList(source, maxBytes, memory), document::end);
   }
 

@@ -221,11 +221,10 @@ public final class RouteTable {
   static Optional<Row> row(Route route) {
     if (!(route instanceof Route.Named named)) return Optional.empty();
     return Optional.ofNullable(ROWS.get(named.path()))
-        .or(
-            () ->
-                ROWS.values().stream()
-                    .filter(row -> row.traits().contains(Trait.FOLDER) && named.isIn(row.path()))
-                    .findAny());
+        .or(() ->
+            ROWS.values().stream()
+                .filter(row -> row.traits().contains(Trait.FOLDER) && named.isIn(row.path()))
+                .findAny());
   }
 
   private static Optional<Area> area(Route route) {

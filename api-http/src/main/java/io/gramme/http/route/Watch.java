@@ -73,23 +73,20 @@ final class Watch implements Attempts<Supplier<Response>> {
         deferred instanceof DeferredResponse.Now now
             ? CompletableFuture.completedStage(now.response())
             : response((DeferredResponse.Later<?>) deferred);
-    return response.thenApply(
-        it ->
-            new Result<>(
-                () -> measured.endingWith(it), isFinal(it) && !(mayRetry && isOverloaded)));
+    return response.thenApply(it ->
+        new Result<>(() -> measured.endingWith(it), isFinal(it) && !(mayRetry && isOverloaded)));
   }
 
   private <T> CompletionStage<Response> response(DeferredResponse.Later<T> later) {
     return later
         .stage()
-        .thenApply(
-            outcome -> {
-              Optional<Siblings> found = siblingsOf(outcome);
-              isOverloaded = isOverload(outcome);
-              expiresMillis = found.map(Siblings::firstExpiryMillis).orElse(OptionalLong.empty());
-              check = found.map(it -> store.changeCheck(key, it)).orElse(ChangeCheck.NONE);
-              return later.then().apply(outcome);
-            });
+        .thenApply(outcome -> {
+          Optional<Siblings> found = siblingsOf(outcome);
+          isOverloaded = isOverload(outcome);
+          expiresMillis = found.map(Siblings::firstExpiryMillis).orElse(OptionalLong.empty());
+          check = found.map(it -> store.changeCheck(key, it)).orElse(ChangeCheck.NONE);
+          return later.then().apply(outcome);
+        });
   }
 
   private static Optional<Siblings> siblingsOf(Object outcome) {

@@ -48,9 +48,8 @@ class BatchBodyTest {
     Blob body = bodyOf("{'value':1," + field.formatted(LONGEST) + "}");
 
     assertThat(
-            allocatedBy(
-                () ->
-                    assertThatThrownBy(() -> read(body)).isInstanceOf(InvalidBatchException.class)))
+            allocatedBy(() ->
+                assertThatThrownBy(() -> read(body)).isInstanceOf(InvalidBatchException.class)))
         .isLessThan(body.size());
   }
 

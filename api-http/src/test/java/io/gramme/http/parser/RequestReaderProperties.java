@@ -71,9 +71,8 @@ class RequestReaderProperties {
 
   private static Arbitrary<Written> sized() {
     return bodies()
-        .map(
-            body ->
-                new Written(head("PUT", "Content-Length: " + body.length() + "\r\n") + body, body));
+        .map(body ->
+            new Written(head("PUT", "Content-Length: " + body.length() + "\r\n") + body, body));
   }
 
   private static Arbitrary<Written> chunked() {

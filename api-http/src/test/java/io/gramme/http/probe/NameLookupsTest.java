@@ -19,12 +19,11 @@ class NameLookupsTest {
 
   @AutoClose
   private final NameLookups names =
-      new NameLookups(
-          host -> {
-            asked.add(host);
-            if (host.startsWith("slow")) answer.join();
-            if (host.equals("gone")) throw new UnknownHostException(host);
-          });
+      new NameLookups(host -> {
+        asked.add(host);
+        if (host.startsWith("slow")) answer.join();
+        if (host.equals("gone")) throw new UnknownHostException(host);
+      });
 
   @Test
   void findsNameWhileOthersHang() {

@@ -155,10 +155,9 @@ public final class PbConversation implements Conversation {
 
   /** Runs an action on the thread of the stream, if the connection is still in a phase. */
   private void resume(Phase expected, Runnable action) {
-    shell.execute(
-        () -> {
-          if (phase == expected) action.run();
-        });
+    shell.execute(() -> {
+      if (phase == expected) action.run();
+    });
   }
 
   private boolean send(Reply next) {

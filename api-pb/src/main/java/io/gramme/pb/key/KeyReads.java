@@ -45,11 +45,10 @@ public final class KeyReads {
     return call.services()
         .store()
         .get(key, options)
-        .thenApply(
-            outcome -> {
-              call.services().metrics().requests().countSiblings(outcome);
-              return reply(request, bucket, known, outcome);
-            });
+        .thenApply(outcome -> {
+          call.services().metrics().requests().countSiblings(outcome);
+          return reply(request, bucket, known, outcome);
+        });
   }
 
   private static ReadOptions options(GetRequest request, NamedBucket bucket, Call call)

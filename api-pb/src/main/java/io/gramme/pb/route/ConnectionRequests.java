@@ -56,11 +56,10 @@ final class ConnectionRequests {
         Credentials.of(request.getUser().toByteArray(), request.getPassword().toByteArray());
     return new Sender(call, credentials, "log in")
         .check(Requirement.ANY_USER)
-        .thenApply(
-            decision ->
-                decision instanceof Decision.Allowed
-                    ? new Reply.Changed(Reply.EMPTY, call.state().with(credentials))
-                    : failedLogin((Decision.Refused) decision, call.state()));
+        .thenApply(decision ->
+            decision instanceof Decision.Allowed
+                ? new Reply.Changed(Reply.EMPTY, call.state().with(credentials))
+                : failedLogin((Decision.Refused) decision, call.state()));
   }
 
   private static Reply failedLogin(Decision.Refused refused, ConnectionState state) {

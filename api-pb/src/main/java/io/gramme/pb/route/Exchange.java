@@ -88,22 +88,20 @@ public final class Exchange {
       return CompletableFuture.completedFuture(new Admission.Read());
     return refusalOfAnyUser()
         .exceptionally(failure -> Optional.of(failed(failure)))
-        .thenApply(
-            refusal ->
-                refusal
-                    .or(() -> error)
-                    .<Admission>map(Admission.Drop::new)
-                    .orElseGet(Admission.Read::new));
+        .thenApply(refusal ->
+            refusal
+                .or(() -> error)
+                .<Admission>map(Admission.Drop::new)
+                .orElseGet(Admission.Read::new));
   }
 
   private CompletionStage<Optional<Reply>> refusalOfAnyUser() {
     return sender
         .check(Requirement.ANY_USER)
-        .thenApply(
-            decision ->
-                decision instanceof Decision.Allowed
-                    ? Optional.empty()
-                    : Optional.of(Sender.reply((Decision.Refused) decision)));
+        .thenApply(decision ->
+            decision instanceof Decision.Allowed
+                ? Optional.empty()
+                : Optional.of(Sender.reply((Decision.Refused) decision)));
   }
 
   /** Whether the message needs a reservation. */
@@ -147,12 +145,11 @@ public final class Exchange {
     Requirement needs = of.needs().apply(message);
     return sender
         .check(needs)
-        .thenCompose(
-            decision -> {
-              if (decision instanceof Decision.Refused refused) return Sender.reply(refused).now();
-              if (!isReady || isClosedByRestore(of)) return Reply.OVERLOAD.now();
-              return counted(of, message, needs, ((Decision.Allowed) decision).caller());
-            });
+        .thenCompose(decision -> {
+          if (decision instanceof Decision.Refused refused) return Sender.reply(refused).now();
+          if (!isReady || isClosedByRestore(of)) return Reply.OVERLOAD.now();
+          return counted(of, message, needs, ((Decision.Allowed) decision).caller());
+        });
   }
 
   private boolean isClosedByRestore(Row<?> of) {
@@ -175,13 +172,12 @@ public final class Exchange {
             .filter(it -> exists(type))
             .map(operation -> shared.metrics().requests().begin(operation, type));
     return handled(of, message)
-        .thenApply(
-            reply -> {
-              measurement.ifPresent(it -> it.end(reply.outcome()));
-              if (of.subject() == Row.Subject.PROPERTIES)
-                shared.audit().changed(sender.attempt(needs), caller, reply.outcome());
-              return reply;
-            });
+        .thenApply(reply -> {
+          measurement.ifPresent(it -> it.end(reply.outcome()));
+          if (of.subject() == Row.Subject.PROPERTIES)
+            shared.audit().changed(sender.attempt(needs), caller, reply.outcome());
+          return reply;
+        });
   }
 
   private boolean exists(String type) {

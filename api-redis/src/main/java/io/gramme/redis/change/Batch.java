@@ -148,13 +148,12 @@ public record Batch(Blob key, Lifetime lifetime, int maxValueBytes, List<Task> t
   /** The bytes of the change. */
   public Blob encoded() {
     return Blob.wrap(
-        ByteWriter.bytesOf(
-            out ->
-                out.writeByte(FORMAT)
-                    .writeBlob(key)
-                    .writeVarLong(lifetime.seconds())
-                    .writeVarLong(maxValueBytes)
-                    .writeList(tasks, task -> task.writeTo(out))));
+        ByteWriter.bytesOf(out ->
+            out.writeByte(FORMAT)
+                .writeBlob(key)
+                .writeVarLong(lifetime.seconds())
+                .writeVarLong(maxValueBytes)
+                .writeList(tasks, task -> task.writeTo(out))));
   }
 
   static Batch decode(Blob bytes) {

@@ -47,20 +47,16 @@ public record RedisKind(String name, boolean hasRefusals) implements ChangeKind 
    */
   public static List<Task.Result> results(Blob bytes) {
     return ByteReader.of(bytes.bytes())
-        .readList(
-            in ->
-                new Task.Result(
-                    in.readList(RedisKind::read),
-                    Task.permissionsIn(in.readByte()),
-                    readRefused(in)));
+        .readList(in ->
+            new Task.Result(
+                in.readList(RedisKind::read), Task.permissionsIn(in.readByte()), readRefused(in)));
   }
 
   private static List<RefusedCommand> readRefused(ByteReader in) {
 
-    return in.readList(
-        it ->
-            new RefusedCommand(
-                Enums.getIfPresent(Reason.class, it.readText()).or(Reason.COMMAND), it.readText()));
+    return in.readList(it ->
+        new RefusedCommand(
+            Enums.getIfPresent(Reason.class, it.readText()).or(Reason.COMMAND), it.readText()));
   }
 
   private void write(Task.Result result, ByteWriter out) {

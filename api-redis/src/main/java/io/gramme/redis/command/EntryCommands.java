@@ -116,13 +116,12 @@ final class EntryCommands {
 
   private static List<Reply> matching(Entries entries, Predicate<Blob> isWanted) {
     List<Reply> found = new ArrayList<>();
-    entries.forEach(
-        each -> {
-          Blob name = each.name();
-          if (!isWanted.test(name)) return;
-          found.add(new Reply.Bulk(name));
-          if (entries.type() == HASH) found.add(new Reply.Bulk(each.value()));
-        });
+    entries.forEach(each -> {
+      Blob name = each.name();
+      if (!isWanted.test(name)) return;
+      found.add(new Reply.Bulk(name));
+      if (entries.type() == HASH) found.add(new Reply.Bulk(each.value()));
+    });
     return found;
   }
 }

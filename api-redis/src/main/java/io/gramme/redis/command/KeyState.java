@@ -59,10 +59,8 @@ record KeyState(Optional<Draft> value, KeyContext context) {
    */
   Expiry visibleExpiry() {
     return head()
-        .filter(
-            it ->
-                it.expiry() instanceof Expiry.At at
-                    && at.millis() != ValueTag.DEFAULT_EXPIRY.in(it))
+        .filter(it ->
+            it.expiry() instanceof Expiry.At at && at.millis() != ValueTag.DEFAULT_EXPIRY.in(it))
         .map(Value::expiry)
         .orElse(Expiry.NEVER);
   }

@@ -219,13 +219,8 @@ final class Pipeline {
   private void count(String command, Reply reply) {
     reply
         .refusal()
-        .ifPresent(
-            it ->
-                connection
-                    .services()
-                    .admin()
-                    .refusedCommands()
-                    .add(it, command, System.nanoTime()));
+        .ifPresent(it ->
+            connection.services().admin().refusedCommands().add(it, command, System.nanoTime()));
   }
 
   private void run(Call call, CompletableFuture<Decision> check, Account.Part memory, int needed) {
@@ -242,17 +237,15 @@ final class Pipeline {
     long heldBytes = bytesWithBlock - session.blockBytes();
     Version before = session.version();
     CompletableFuture<byte[]> reply =
-        result.handle(
-            (found, failure) -> {
-              requests.release(heldBytes);
-              inFlight.end(failure != null);
-              if (failure != null)
-                LOG.error(
-                    "Command failed: {}. The client received an error.", request.name(), failure);
-              else count(request.name(), found);
-              Version version = request.places() == Request.PLACES ? session.version() : before;
-              return encoded(failure == null ? found : INTERNAL_ERROR, request, version, memory);
-            });
+        result.handle((found, failure) -> {
+          requests.release(heldBytes);
+          inFlight.end(failure != null);
+          if (failure != null)
+            LOG.error("Command failed: {}. The client received an error.", request.name(), failure);
+          else count(request.name(), found);
+          Version version = request.places() == Request.PLACES ? session.version() : before;
+          return encoded(failure == null ? found : INTERNAL_ERROR, request, version, memory);
+        });
     shares += needed;
     running.add(new Running(needed, request.ordering(), reply, memory));
     if (!reply.isDone()) reply.thenRun(() -> shell.execute(() -> {}));

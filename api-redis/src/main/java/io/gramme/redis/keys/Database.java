@@ -92,16 +92,12 @@ public record Database(
   CompletionStage<List<Reply>> run(Blob name, Task task) {
     return queues
         .run(key(name), task, client)
-        .thenApply(
-            result -> {
-              onCalls.accept(result.callNeeds());
-              for (RefusedCommand each : result.refused())
-                services
-                    .admin()
-                    .refusedCommands()
-                    .add(each.reason(), each.name(), System.nanoTime());
-              return result.replies();
-            });
+        .thenApply(result -> {
+          onCalls.accept(result.callNeeds());
+          for (RefusedCommand each : result.refused())
+            services.admin().refusedCommands().add(each.reason(), each.name(), System.nanoTime());
+          return result.replies();
+        });
   }
 
   /**

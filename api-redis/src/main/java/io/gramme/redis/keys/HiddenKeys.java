@@ -52,15 +52,13 @@ final class HiddenKeys {
           it -> database.services().bulk().confirmDeletes(it).toCompletableFuture());
     CompletableFuture.allOf(ranges.values().toArray(CompletableFuture[]::new))
         .thenCompose(all -> deleteRest(ranges))
-        .thenAccept(
-            error -> {
-              if (error.isPresent() || starts.isEmpty()) end.complete(error);
-              else next();
-            })
-        .whenComplete(
-            (done, failure) -> {
-              if (failure != null) end.completeExceptionally(failure);
-            });
+        .thenAccept(error -> {
+          if (error.isPresent() || starts.isEmpty()) end.complete(error);
+          else next();
+        })
+        .whenComplete((done, failure) -> {
+          if (failure != null) end.completeExceptionally(failure);
+        });
   }
 
   private CompletionStage<Optional<Reply>> deleteRest(

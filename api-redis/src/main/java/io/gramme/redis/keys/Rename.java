@@ -81,29 +81,27 @@ public final class Rename {
     if (!database.memory().test(value.get().memoryBytes())) return failed(Failures.NO_MEMORY);
     Condition unchanged = revisionOf(found.siblings());
     return writeTarget(ValueTag.HELD_UNTIL.set(value.get(), 0))
-        .thenCompose(
-            outcome -> {
-              if (!(outcome instanceof WriteOutcome.Written))
-                return failed(Failures.ofWrite(((WriteOutcome.Refused) outcome).why()));
-              hasWritten = true;
-              return store.deleteIf(source, unchanged, WRITING).thenCompose(this::onDeleted);
-            });
+        .thenCompose(outcome -> {
+          if (!(outcome instanceof WriteOutcome.Written))
+            return failed(Failures.ofWrite(((WriteOutcome.Refused) outcome).why()));
+          hasWritten = true;
+          return store.deleteIf(source, unchanged, WRITING).thenCompose(this::onDeleted);
+        });
   }
 
   /** The first write shows whether the target is new. */
   private CompletionStage<WriteOutcome> writeTarget(Value value) {
     return store
         .putIf(target, ownTarget.orElse(Condition.HAS_NO_VALUE), value, WRITING)
-        .thenCompose(
-            outcome -> {
-              ownTarget =
-                  outcome instanceof WriteOutcome.Written it
-                      ? Optional.of(revisionOf(it.siblings()))
-                      : Optional.empty();
-              return hasFailedCondition(outcome)
-                  ? store.putIf(target, Condition.NONE, value, WRITING)
-                  : CompletableFuture.completedStage(outcome);
-            });
+        .thenCompose(outcome -> {
+          ownTarget =
+              outcome instanceof WriteOutcome.Written it
+                  ? Optional.of(revisionOf(it.siblings()))
+                  : Optional.empty();
+          return hasFailedCondition(outcome)
+              ? store.putIf(target, Condition.NONE, value, WRITING)
+              : CompletableFuture.completedStage(outcome);
+        });
   }
 
   private CompletionStage<Reply> onDeleted(WriteOutcome outcome) {

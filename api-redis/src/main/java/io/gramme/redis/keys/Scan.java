@@ -121,20 +121,18 @@ public final class Scan {
     Blob prefix = asName(options.pattern().prefix());
     int count = (int) Math.max(MIN_COUNT, Math.min(options.count(), MAX_COUNT));
     return bulk.walk(new BulkRecords.Walk(database.bucket(), prefix, cursor, count))
-        .thenCompose(
-            names ->
-                names
-                    .map(it -> new Scan(database, prefix).page(it, options))
-                    .orElse(CompletableFuture.completedStage(NO_MAJORITY)));
+        .thenCompose(names ->
+            names
+                .map(it -> new Scan(database, prefix).page(it, options))
+                .orElse(CompletableFuture.completedStage(NO_MAJORITY)));
   }
 
   private CompletionStage<Reply> page(BulkRecords.Names names, ScanOptions options) {
     return select(names.present(), options)
-        .thenCompose(
-            error ->
-                error.isPresent()
-                    ? now(error)
-                    : selectByRead(matching(names.doubtful(), options), options))
+        .thenCompose(error ->
+            error.isPresent()
+                ? now(error)
+                : selectByRead(matching(names.doubtful(), options), options))
         .thenApply(error -> error.orElseGet(() -> ScanOptions.page(names.cursor(), found)));
   }
 
@@ -161,9 +159,8 @@ public final class Scan {
     Scan scan = new Scan(database, Blob.EMPTY);
     Reply partly = Failures.unknown("some keys may remain; the same command continues");
     return scan.visitAll(scan::delete)
-        .thenCompose(
-            error ->
-                error.isPresent() ? now(error) : new HiddenKeys(database, scan::delete).deleteAll())
+        .thenCompose(error ->
+            error.isPresent() ? now(error) : new HiddenKeys(database, scan::delete).deleteAll())
         .thenApply(error -> error.map(it -> scan.hasDeleted ? partly : it).orElse(Reply.Status.OK));
   }
 
@@ -188,19 +185,15 @@ public final class Scan {
     }
     pages
         .next()
-        .thenCompose(
-            outcome ->
-                visit(outcome, visitor)
-                    .thenAccept(
-                        error -> {
-                          if (error.isPresent() || ((Queries.Page) outcome).isEnd())
-                            end.complete(error);
-                          else visitNext(visitor, end);
-                        }))
-        .whenComplete(
-            (done, failure) -> {
-              if (failure != null) end.completeExceptionally(failure);
-            });
+        .thenCompose(outcome ->
+            visit(outcome, visitor)
+                .thenAccept(error -> {
+                  if (error.isPresent() || ((Queries.Page) outcome).isEnd()) end.complete(error);
+                  else visitNext(visitor, end);
+                }))
+        .whenComplete((done, failure) -> {
+          if (failure != null) end.completeExceptionally(failure);
+        });
   }
 
   private static CompletionStage<Optional<Reply>> visit(Queries.Outcome outcome, Visitor visitor) {
@@ -230,16 +223,14 @@ public final class Scan {
                     .map(it -> type.equals(List.of(new Reply.Status(it))))
                     .orElse(true);
     return runEach("TYPE", names)
-        .thenApply(
-            types ->
-                failure(names, types)
-                    .or(
-                        () ->
-                            keep(
-                                IntStream.range(0, names.size())
-                                    .filter(i -> isWanted.test(types.get(i).all()))
-                                    .mapToObj(names::get)
-                                    .toList())));
+        .thenApply(types ->
+            failure(names, types)
+                .or(() ->
+                    keep(
+                        IntStream.range(0, names.size())
+                            .filter(i -> isWanted.test(types.get(i).all()))
+                            .mapToObj(names::get)
+                            .toList())));
   }
 
   private Optional<Reply> keep(List<Blob> names) {
@@ -256,12 +247,11 @@ public final class Scan {
     hasDeleted |= !names.isEmpty();
     long startNanos = System.nanoTime();
     return runEach("DEL", names)
-        .thenApply(
-            results -> {
-              // Deletes make progress, so only the search for names counts toward the timeout.
-              endNanos += System.nanoTime() - startNanos;
-              return failure(names, results);
-            });
+        .thenApply(results -> {
+          // Deletes make progress, so only the search for names counts toward the timeout.
+          endNanos += System.nanoTime() - startNanos;
+          return failure(names, results);
+        });
   }
 
   /** The check of the scan covers these commands. */

@@ -54,10 +54,9 @@ final class StagedRun {
       CompletableFuture<?> stage =
           CompletableFuture.completedFuture(this)
               .thenCompose(StagedRun::runStage)
-              .whenComplete(
-                  (done, failure) -> {
-                    if (failure != null) end.completeExceptionally(failure);
-                  });
+              .whenComplete((done, failure) -> {
+                if (failure != null) end.completeExceptionally(failure);
+              });
       if (stage.isDone()) continue;
       stage.thenRun(this::advance);
       return;

@@ -29,9 +29,8 @@ final class Library {
           entry("redis.replicate_commands", single((frame, all) -> Value.of(true))),
           entry(
               "table.maxn",
-              single(
-                  (frame, all) ->
-                      new Real(frame.table(first(frame, all)).highestIndex(frame.budget())))),
+              single((frame, all) ->
+                  new Real(frame.table(first(frame, all)).highestIndex(frame.budget())))),
           entry("table.insert", Library::insert),
           entry("tonumber", single(Library::toNumber)),
           entry("tostring", single(Library::toText)),

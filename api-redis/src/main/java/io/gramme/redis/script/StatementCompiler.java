@@ -47,11 +47,10 @@ final class StatementCompiler {
   /** A block that sees further locals. Its caller adds them to the frame. */
   private Statement block(List<String> names) {
     List<Statement> statements =
-        source.nested(
-            () -> {
-              source.declare(names);
-              return statements();
-            });
+        source.nested(() -> {
+          source.declare(names);
+          return statements();
+        });
     return frame -> {
       int locals = frame.localCount();
       Exit exit = Exit.NEXT;
@@ -70,11 +69,10 @@ final class StatementCompiler {
       isLast = first.is("return") || first.is("break");
       Statement statement = statement();
       source.take(";");
-      statements.add(
-          frame -> {
-            frame.budget().step(first.line());
-            return statement.run(frame);
-          });
+      statements.add(frame -> {
+        frame.budget().step(first.line());
+        return statement.run(frame);
+      });
     }
     return statements;
   }
@@ -108,20 +106,19 @@ final class StatementCompiler {
     List<String> parameters = source.peek().is(")") ? List.of() : source.list(source::name);
     source.expect(")");
     Statement body = body(parameters, false);
-    return action(
-        frame -> {
-          frame.declare(1, List.of());
-          frame.budget().create((long) frame.localCount() * Budget.ELEMENT_BYTES);
-          Frame defining = frame.copy();
-          Value.Function function =
-              (caller, arguments) -> {
-                Frame own = defining.copy();
-                own.declare(parameters.size(), arguments);
-                body.run(own);
-                return own.results();
-              };
-          frame.local(0).set(function);
-        });
+    return action(frame -> {
+      frame.declare(1, List.of());
+      frame.budget().create((long) frame.localCount() * Budget.ELEMENT_BYTES);
+      Frame defining = frame.copy();
+      Value.Function function =
+          (caller, arguments) -> {
+            Frame own = defining.copy();
+            own.declare(parameters.size(), arguments);
+            body.run(own);
+            return own.results();
+          };
+      frame.local(0).set(function);
+    });
   }
 
   private Statement assignment(Expression first) {
@@ -129,13 +126,12 @@ final class StatementCompiler {
     while (source.take(",")) targets.add(target(expressions.suffixed()));
     source.expect("=");
     List<Expression> right = source.list(expressions::expression);
-    return action(
-        frame -> {
-          List<Consumer<Value>> places = new ArrayList<>();
-          for (Expression.Target target : targets) places.add(target.place(frame));
-          List<Value> values = Expression.valuesOf(right, frame);
-          for (int i = places.size() - 1; i >= 0; i--) places.get(i).accept(Value.at(values, i));
-        });
+    return action(frame -> {
+      List<Consumer<Value>> places = new ArrayList<>();
+      for (Expression.Target target : targets) places.add(target.place(frame));
+      List<Value> values = Expression.valuesOf(right, frame);
+      for (int i = places.size() - 1; i >= 0; i--) places.get(i).accept(Value.at(values, i));
+    });
   }
 
   private Expression.Target target(Expression expression) {

@@ -50,14 +50,13 @@ public record Call(
     // Read before the check: a node that becomes complete in between gets stricter levels.
     boolean isReady = request.needs().isEmpty() || services.admin().isComplete();
     return check(request.name(), session.credentials, request.needs())
-        .thenApply(
-            decision -> {
-              if (decision instanceof Decision.Refused) return decision;
-              if (!isReady) return notReady("this node is not a member of a ring yet");
-              return !request.needs().isEmpty() && services.buckets().restoreMark().closesRing()
-                  ? notReady(RestoreMark.CLOSED)
-                  : decision;
-            });
+        .thenApply(decision -> {
+          if (decision instanceof Decision.Refused) return decision;
+          if (!isReady) return notReady("this node is not a member of a ring yet");
+          return !request.needs().isEmpty() && services.buckets().restoreMark().closesRing()
+              ? notReady(RestoreMark.CLOSED)
+              : decision;
+        });
   }
 
   private static Decision notReady(String reason) {
@@ -110,9 +109,8 @@ public record Call(
     RequestMetrics.Measurement measurement =
         services.metrics().requests().begin(operation(needs), Database.TYPE);
     return work.begin(database)
-        .whenComplete(
-            (reply, failure) ->
-                measurement.end(failure == null ? outcome(reply) : RequestOutcome.FAILED));
+        .whenComplete((reply, failure) ->
+            measurement.end(failure == null ? outcome(reply) : RequestOutcome.FAILED));
   }
 
   /** The selected database. */

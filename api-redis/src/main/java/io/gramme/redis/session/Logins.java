@@ -97,14 +97,13 @@ final class Logins {
   private static CompletionStage<Optional<Reply>> logIn(Credentials credentials, Call call) {
     Session session = call.session();
     return call.check("log in", credentials, Set.of())
-        .thenApply(
-            decision -> {
-              session.logIn(decision instanceof Decision.Allowed ? credentials : Credentials.NONE);
-              if (decision instanceof Decision.Allowed allowed) session.caller = allowed.caller();
-              if (!isWrong(decision)) return error(decision);
-              session.failedLogins++;
-              return Optional.of(WRONG);
-            });
+        .thenApply(decision -> {
+          session.logIn(decision instanceof Decision.Allowed ? credentials : Credentials.NONE);
+          if (decision instanceof Decision.Allowed allowed) session.caller = allowed.caller();
+          if (!isWrong(decision)) return error(decision);
+          session.failedLogins++;
+          return Optional.of(WRONG);
+        });
   }
 
   private static boolean isWrong(Decision decision) {

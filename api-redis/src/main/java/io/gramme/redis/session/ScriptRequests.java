@@ -48,13 +48,12 @@ record ScriptRequests(ScriptTexts texts) {
 
   private CompletionStage<Reply> run(Eval eval, Optional<Script> known, Database database) {
     return script(eval, known, database)
-        .thenCompose(
-            script ->
-                script.isEmpty()
-                    ? CompletableFuture.completedFuture(Eval.NO_SCRIPT)
-                    : database
-                        .run(eval.key(), List.of(eval.with(script.get()).command()))
-                        .thenApply(replies -> replies.get(0)));
+        .thenCompose(script ->
+            script.isEmpty()
+                ? CompletableFuture.completedFuture(Eval.NO_SCRIPT)
+                : database
+                    .run(eval.key(), List.of(eval.with(script.get()).command()))
+                    .thenApply(replies -> replies.get(0)));
   }
 
   /** As in Redis, a digest without a text is an error among the replies of {@code EXEC}. */
@@ -63,11 +62,10 @@ record ScriptRequests(ScriptTexts texts) {
     Block block = call.session().block.orElseThrow();
     block.add(eval);
     return script(eval, known, call.database())
-        .thenApply(
-            script -> {
-              script.map(eval::with).ifPresent(block::replaceLast);
-              return Requests.QUEUED;
-            });
+        .thenApply(script -> {
+          script.map(eval::with).ifPresent(block::replaceLast);
+          return Requests.QUEUED;
+        });
   }
 
   /** The run reports a text that does not compile. */

@@ -60,10 +60,8 @@ class EntriesProperties {
 
   private static List<ScoredMember> byScore(SortedMap<Blob, Blob> model) {
     return model.entrySet().stream()
-        .map(
-            it ->
-                new ScoredMember(
-                    it.getKey(), ByteBuffer.wrap(it.getValue().bytes()).getDouble() + 0.0))
+        .map(it ->
+            new ScoredMember(it.getKey(), ByteBuffer.wrap(it.getValue().bytes()).getDouble() + 0.0))
         .sorted(Comparator.comparingDouble(ScoredMember::score))
         .toList();
   }

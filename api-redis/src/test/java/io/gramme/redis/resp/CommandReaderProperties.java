@@ -82,11 +82,9 @@ class CommandReaderProperties {
   }
 
   private static byte[] bytesOf(List<Command> commands) {
-    return ByteWriter.bytesOf(
-        out ->
-            commands.forEach(
-                it ->
-                    out.writeRaw(Version.RESP2.encode(new Reply.Array(Reply.bulks(it.words()))))));
+    return ByteWriter.bytesOf(out ->
+        commands.forEach(
+            it -> out.writeRaw(Version.RESP2.encode(new Reply.Array(Reply.bulks(it.words()))))));
   }
 
   @Property(tries = 300)
@@ -96,15 +94,14 @@ class CommandReaderProperties {
     assertThat(read(bytesOf(sent), random))
         .isEqualTo(
             sent.stream()
-                .<Found>map(
-                    it ->
-                        it.memoryBytes() > MAX_BYTES
-                            ? new Dropped(
-                                true,
-                                it.word(0).size() > CommandReader.MAX_NAME_BYTES
-                                    ? Blob.EMPTY
-                                    : it.word(0))
-                            : new Complete(it))
+                .<Found>map(it ->
+                    it.memoryBytes() > MAX_BYTES
+                        ? new Dropped(
+                            true,
+                            it.word(0).size() > CommandReader.MAX_NAME_BYTES
+                                ? Blob.EMPTY
+                                : it.word(0))
+                        : new Complete(it))
                 .toList());
   }
 

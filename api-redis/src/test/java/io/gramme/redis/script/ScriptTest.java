@@ -162,13 +162,12 @@ class ScriptTest {
   @Test
   void needsLittleStackForLongAndDeepScripts() throws InterruptedException, ExecutionException {
     FutureTask<List<Reply>> replies =
-        new FutureTask<>(
-            () ->
-                List.of(
-                    run("return 0" + "+1".repeat(4_000)),
-                    run("return #(''" + "..'a'".repeat(2_000) + ")"),
-                    run("if nil then " + "elseif nil then ".repeat(1_000) + "end return 1"),
-                    run("return #" + "{".repeat(29) + "}".repeat(29))));
+        new FutureTask<>(() ->
+            List.of(
+                run("return 0" + "+1".repeat(4_000)),
+                run("return #(''" + "..'a'".repeat(2_000) + ")"),
+                run("if nil then " + "elseif nil then ".repeat(1_000) + "end return 1"),
+                run("return #" + "{".repeat(29) + "}".repeat(29))));
     new Thread(null, replies, "small stack", 256 * 1024).start();
     assertThat(replies.get())
         .containsExactly(Reply.of(4_000), Reply.of(2_000), Reply.of(1), Reply.of(1));

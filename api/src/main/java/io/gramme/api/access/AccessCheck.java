@@ -128,15 +128,14 @@ public final class AccessCheck {
   private CompletionStage<Decision> checkProof(Attempt attempt) {
     if (!attempt.peer().isEncrypted() && nodes.get() != NodeLevel.OFF) return decided(CLOSED);
     return callerOf(attempt)
-        .thenApply(
-            caller -> {
-              boolean isProven =
-                  caller instanceof Caller.OfNode
-                      || caller instanceof Caller.Known known && isOperator(known.user());
-              if (!isProven) return CLOSED;
-              Optional<Refused> refusal = refusal(access.catalog(), caller, attempt);
-              return refusal.isPresent() ? refusal.get() : new Allowed(caller, true, false);
-            });
+        .thenApply(caller -> {
+          boolean isProven =
+              caller instanceof Caller.OfNode
+                  || caller instanceof Caller.Known known && isOperator(known.user());
+          if (!isProven) return CLOSED;
+          Optional<Refused> refusal = refusal(access.catalog(), caller, attempt);
+          return refusal.isPresent() ? refusal.get() : new Allowed(caller, true, false);
+        });
   }
 
   /** Whether a sender has a permission. The audit log receives nothing. */

@@ -26,15 +26,14 @@ public record KeySearch(Listing listing, Listing.Subject subject) {
     Duration left = Duration.ofNanos(Math.max(1, deadlineNanos - System.nanoTime()));
     return listing
         .page(subject, from, wanted - earlier.size(), left)
-        .thenCompose(
-            outcome -> {
-              if (!(outcome instanceof Listing.Page page))
-                return CompletableFuture.completedStage(outcome);
-              List<Blob> names = Stream.concat(earlier.stream(), page.names().stream()).toList();
-              return names.size() < wanted && !page.isEnd()
-                  ? search(page.next(), names, wanted, deadlineNanos)
-                  : CompletableFuture.completedStage(
-                      new Listing.Page(names, page.next(), page.isEnd(), page.uncovered()));
-            });
+        .thenCompose(outcome -> {
+          if (!(outcome instanceof Listing.Page page))
+            return CompletableFuture.completedStage(outcome);
+          List<Blob> names = Stream.concat(earlier.stream(), page.names().stream()).toList();
+          return names.size() < wanted && !page.isEnd()
+              ? search(page.next(), names, wanted, deadlineNanos)
+              : CompletableFuture.completedStage(
+                  new Listing.Page(names, page.next(), page.isEnd(), page.uncovered()));
+        });
   }
 }

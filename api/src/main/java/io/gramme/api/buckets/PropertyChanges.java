@@ -239,10 +239,9 @@ public record PropertyChanges(Buckets buckets, Listing listing, BulkRecords bulk
     Set<String> shown = before.asMap().keySet();
     values
         .entrySet()
-        .removeIf(
-            each ->
-                !shown.contains(each.getKey())
-                    && IneffectiveProperty.isRemoval(each.getKey(), each.getValue(), before));
+        .removeIf(each ->
+            !shown.contains(each.getKey())
+                && IneffectiveProperty.isRemoval(each.getKey(), each.getValue(), before));
     BucketProperties after = before.with(values);
     List<String> ineffective = withoutEffect(change, isNew ? Map.of() : before.asMap(), after);
     if (!ineffective.isEmpty())

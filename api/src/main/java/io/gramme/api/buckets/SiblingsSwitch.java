@@ -74,10 +74,9 @@ record SiblingsSwitch(Listing.Subject keys, boolean turnsOff) {
     return Stream.concat(Stream.of(Map.<String, Object>of()), ofBuckets)
         .filter(own -> before.with(own).keepsSiblings() != after.with(own).keepsSiblings())
         .findFirst()
-        .map(
-            own ->
-                new SiblingsSwitch(
-                    new Listing.BucketNames(type, true), before.with(own).keepsSiblings()));
+        .map(own ->
+            new SiblingsSwitch(
+                new Listing.BucketNames(type, true), before.with(own).keepsSiblings()));
   }
 
   /** Stores the change only if it is certain that it hides no sibling, and reveals none. */
@@ -86,26 +85,24 @@ record SiblingsSwitch(Listing.Subject keys, boolean turnsOff) {
     int maxKeys = turnsOff && keys instanceof Listing.Keys ? MAX_READ_KEYS : 0;
     return new KeySearch(listing, keys)
         .run(maxKeys + 1, SEARCH_TIMEOUT)
-        .thenCompose(
-            outcome -> {
-              if (outcome instanceof Listing.Page page) {
-                if (page.names().size() > maxKeys) return hasKeys();
-                if (page.next().isWhole())
-                  return page.names().isEmpty() ? store.get() : ifSingle(page.names(), bulk, store);
-              }
-              return refused(Reason.UNCONFIRMED, "cannot tell now whether it stores keys there");
-            });
+        .thenCompose(outcome -> {
+          if (outcome instanceof Listing.Page page) {
+            if (page.names().size() > maxKeys) return hasKeys();
+            if (page.next().isWhole())
+              return page.names().isEmpty() ? store.get() : ifSingle(page.names(), bulk, store);
+          }
+          return refused(Reason.UNCONFIRMED, "cannot tell now whether it stores keys there");
+        });
   }
 
   private CompletionStage<PropertyOutcome> ifSingle(
       List<Blob> names, BulkRecords bulk, Supplier<CompletionStage<PropertyOutcome>> store) {
     Bucket bucket = ((Listing.Keys) keys).bucket();
     return bulk.read(names.stream().map(name -> new Key(bucket, name)).toList())
-        .thenCompose(
-            agreed ->
-                agreed.values().stream().filter(it -> it.size() <= 1).count() == names.size()
-                    ? store.get()
-                    : hasKeys());
+        .thenCompose(agreed ->
+            agreed.values().stream().filter(it -> it.size() <= 1).count() == names.size()
+                ? store.get()
+                : hasKeys());
   }
 
   private CompletionStage<PropertyOutcome> hasKeys() {

@@ -127,10 +127,9 @@ public final class WholeList {
         .next()
         .get()
         .thenAccept(this::onPage)
-        .whenComplete(
-            (added, failure) -> {
-              if (failure != null) fail(failure);
-            });
+        .whenComplete((added, failure) -> {
+          if (failure != null) fail(failure);
+        });
   }
 
   private void onPage(Step step) {

@@ -54,11 +54,10 @@ public final class Handshake {
   private void compute(Runnable task) {
     if (isStopped) return;
     task.run();
-    shell.execute(
-        () -> {
-          isComputing = false;
-          conversation.onBytes(ByteString.emptyByteString());
-        });
+    shell.execute(() -> {
+      isComputing = false;
+      conversation.onBytes(ByteString.emptyByteString());
+    });
   }
 
   /** A failed handshake logs and sends its reason. A later failure resets the connection. */

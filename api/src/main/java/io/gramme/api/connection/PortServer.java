@@ -39,17 +39,15 @@ public record PortServer(
         .failedRequests()
         .include(FailedRequests.Cause.OVERLOAD, () -> acceptor.rejected() - before);
     return Sockets.of(Adapter.toClassic(system), List.of())
-        .thenApplyAsync(
-            sockets -> {
-              var materializer = SystemMaterializer.get(system).materializer();
-              var connections =
-                  new Connections<>(
-                      acceptor, settings, services, sockets, materializer, conversations);
-              acceptor.serve(connections);
-              repeat(connections::endOverdue);
-              endWithSystem(acceptor, connections);
-              return Done.getInstance();
-            });
+        .thenApplyAsync(sockets -> {
+          var materializer = SystemMaterializer.get(system).materializer();
+          var connections =
+              new Connections<>(acceptor, settings, services, sockets, materializer, conversations);
+          acceptor.serve(connections);
+          repeat(connections::endOverdue);
+          endWithSystem(acceptor, connections);
+          return Done.getInstance();
+        });
   }
 
   /** Runs a check twice a second, until the actor system ends. */

@@ -69,17 +69,16 @@ public record DataTypeKey(KeyValue store, Key key, BucketProperties properties) 
     boolean returnsValue = update.returnsValue();
     ReadOptions reading = update.reading();
     return send(update)
-        .thenCompose(
-            outcome -> {
-              if (outcome instanceof WriteOutcome.Written written)
-                return returnsValue
-                    ? value(written, reading)
-                    : now(new UpdateOutcome.Applied(written.raiseTo()));
-              return now(
-                  outcome instanceof WriteOutcome.Refused refused
-                      ? new UpdateOutcome.Refused(refused.why(), isRepeatable)
-                      : new UpdateOutcome.Applied(Optional.empty()));
-            });
+        .thenCompose(outcome -> {
+          if (outcome instanceof WriteOutcome.Written written)
+            return returnsValue
+                ? value(written, reading)
+                : now(new UpdateOutcome.Applied(written.raiseTo()));
+          return now(
+              outcome instanceof WriteOutcome.Refused refused
+                  ? new UpdateOutcome.Refused(refused.why(), isRepeatable)
+                  : new UpdateOutcome.Applied(Optional.empty()));
+        });
   }
 
   private CompletionStage<WriteOutcome> send(RequestedUpdate update) {
@@ -97,16 +96,14 @@ public record DataTypeKey(KeyValue store, Key key, BucketProperties properties) 
   private CompletionStage<UpdateOutcome> value(WriteOutcome.Written written, ReadOptions reading) {
     return store
         .getState(key, reading)
-        .thenApply(
-            outcome -> {
-              if (!(outcome instanceof ReadOutcome.Found found))
-                return new UpdateOutcome.Returned(
-                    outcome(written.siblings(), written.context()), false, written.raiseTo());
-              Siblings siblings = found.siblings().merge(written.siblings());
-              Context context = new Context(siblings.context(), found.context().fastest());
-              return new UpdateOutcome.Returned(
-                  outcome(siblings, context), true, written.raiseTo());
-            });
+        .thenApply(outcome -> {
+          if (!(outcome instanceof ReadOutcome.Found found))
+            return new UpdateOutcome.Returned(
+                outcome(written.siblings(), written.context()), false, written.raiseTo());
+          Siblings siblings = found.siblings().merge(written.siblings());
+          Context context = new Context(siblings.context(), found.context().fastest());
+          return new UpdateOutcome.Returned(outcome(siblings, context), true, written.raiseTo());
+        });
   }
 
   private boolean isOldCounter() {

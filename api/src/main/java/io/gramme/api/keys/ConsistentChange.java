@@ -128,15 +128,14 @@ public record ConsistentChange<F>(
             options.trace());
     return store
         .get(key, reading)
-        .thenCompose(
-            read -> {
-              Optional<Outcome<F>> known = withoutWrite(renewal, read);
-              if (known.isPresent()) return CompletableFuture.completedStage(known.get());
-              Duration remaining = options.timeout().minusNanos(System.nanoTime() - startNanos);
-              return remaining.toMillis() < 1
-                  ? CompletableFuture.completedStage(new Unchanged<>(new Refusal.TimedOut()))
-                  : change(renewal, returnsContent, options.within(remaining));
-            });
+        .thenCompose(read -> {
+          Optional<Outcome<F>> known = withoutWrite(renewal, read);
+          if (known.isPresent()) return CompletableFuture.completedStage(known.get());
+          Duration remaining = options.timeout().minusNanos(System.nanoTime() - startNanos);
+          return remaining.toMillis() < 1
+              ? CompletableFuture.completedStage(new Unchanged<>(new Refusal.TimedOut()))
+              : change(renewal, returnsContent, options.within(remaining));
+        });
   }
 
   /** Empty if the renewal must write. */
@@ -161,12 +160,11 @@ public record ConsistentChange<F>(
             PatchKind.NAME, PatchKind.encode(patch, returnsContent), condition(), isAlone);
     return store
         .change(key, change, within)
-        .thenApply(
-            decision ->
-                decision instanceof Decision.Changed it
-                    ? new Patched<>(
-                        PatchResult.decode(it.reply()), isAlone ? it.revision() : 0, it.time())
-                    : outcome(decision.ofWrite()));
+        .thenApply(decision ->
+            decision instanceof Decision.Changed it
+                ? new Patched<>(
+                    PatchResult.decode(it.reply()), isAlone ? it.revision() : 0, it.time())
+                : outcome(decision.ofWrite()));
   }
 
   private Condition condition() {

@@ -64,11 +64,10 @@ public record KeyChange(
     var write = new ConditionalWrite(all.stream().map(Required::check).toList(), payload);
     return store
         .writeIf(key, write, reading, writing)
-        .thenApply(
-            outcome ->
-                outcome instanceof WriteOutcome.Refused it
-                        && it.why() instanceof Refusal.CheckFailed failed
-                    ? new Failed<>(all.get(failed.index()).failure())
-                    : new Attempted<>(outcome));
+        .thenApply(outcome ->
+            outcome instanceof WriteOutcome.Refused it
+                    && it.why() instanceof Refusal.CheckFailed failed
+                ? new Failed<>(all.get(failed.index()).failure())
+                : new Attempted<>(outcome));
   }
 }

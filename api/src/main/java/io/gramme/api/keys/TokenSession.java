@@ -125,13 +125,12 @@ public final class TokenSession implements KeyValue {
     long untilMillis = nowMillis() + options.timeout().toMillis();
     return getState(key, reading)
         .thenCompose(read -> atPrimaries(key, read, options, untilMillis))
-        .thenCompose(
-            failure -> {
-              if (failure.isPresent())
-                return CompletableFuture.completedStage(new WriteOutcome.Refused(failure.get()));
-              WriteOptions rest = options.within(timeLeft(untilMillis));
-              return written(key, store.writeIf(key, write, reading, rest));
-            });
+        .thenCompose(failure -> {
+          if (failure.isPresent())
+            return CompletableFuture.completedStage(new WriteOutcome.Refused(failure.get()));
+          WriteOptions rest = options.within(timeLeft(untilMillis));
+          return written(key, store.writeIf(key, write, reading, rest));
+        });
   }
 
   private CompletionStage<Optional<Refusal>> atPrimaries(
@@ -179,21 +178,19 @@ public final class TokenSession implements KeyValue {
   /** A result has satisfied the token, so its own token stands for both. */
   private CompletionStage<ReadOutcome> read(Key key, CompletionStage<ReadOutcome> stage) {
     used = Optional.of(key);
-    return stage.thenApply(
-        outcome -> {
-          if (outcome instanceof ReadOutcome.Found found) token = found.token();
-          else if (outcome instanceof ReadOutcome.NotFound) token = Token.NONE;
-          return outcome;
-        });
+    return stage.thenApply(outcome -> {
+      if (outcome instanceof ReadOutcome.Found found) token = found.token();
+      else if (outcome instanceof ReadOutcome.NotFound) token = Token.NONE;
+      return outcome;
+    });
   }
 
   private CompletionStage<WriteOutcome> written(Key key, CompletionStage<WriteOutcome> stage) {
     used = Optional.of(key);
-    return stage.thenApply(
-        outcome -> {
-          if (outcome instanceof WriteOutcome.Written written)
-            token = written.tokenAfter(token, reconciliation);
-          return outcome;
-        });
+    return stage.thenApply(outcome -> {
+      if (outcome instanceof WriteOutcome.Written written)
+        token = written.tokenAfter(token, reconciliation);
+      return outcome;
+    });
   }
 }

@@ -58,9 +58,8 @@ final class AttributeWriter {
         plain.computeIfAbsent(index, none -> new ArrayList<>()).add(term);
       else attributes.add(Kind.INDEX.attribute(entry.index(), entry.term()));
     }
-    plain.forEach(
-        (index, terms) ->
-            attributes.add(new Attribute(Attributes.INDEX + index, String.join(", ", terms))));
+    plain.forEach((index, terms) ->
+        attributes.add(new Attribute(Attributes.INDEX + index, String.join(", ", terms))));
   }
 
   private static Attribute link(Metadata.Link link) {

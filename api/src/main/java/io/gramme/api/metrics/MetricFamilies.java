@@ -51,20 +51,16 @@ final class MetricFamilies implements MultiCollector {
     private MetricSnapshot counter() {
       CounterSnapshot.Builder family =
           CounterSnapshot.builder().name(metric.publicName()).help(metric.help());
-      values.forEach(
-          (labels, value) ->
-              family.dataPoint(
-                  CounterDataPointSnapshot.builder().labels(labels).value(value).build()));
+      values.forEach((labels, value) ->
+          family.dataPoint(CounterDataPointSnapshot.builder().labels(labels).value(value).build()));
       return family.build();
     }
 
     private MetricSnapshot gauge() {
       GaugeSnapshot.Builder family =
           GaugeSnapshot.builder().name(metric.publicName()).help(metric.help());
-      values.forEach(
-          (labels, value) ->
-              family.dataPoint(
-                  GaugeDataPointSnapshot.builder().labels(labels).value(value).build()));
+      values.forEach((labels, value) ->
+          family.dataPoint(GaugeDataPointSnapshot.builder().labels(labels).value(value).build()));
       return family.build();
     }
   }

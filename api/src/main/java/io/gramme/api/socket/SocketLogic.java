@@ -78,12 +78,11 @@ final class SocketLogic extends GraphStageLogic {
     // The first request begins with this demand. It must precede the order to finish.
     pull(ports.toClient);
     ActorRef self = getStageActor(this::onSelected).ref();
-    attempt(
-        () -> {
-          channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-          sockets.options().forEach(option -> option.afterConnect(channel.socket()));
-          sockets.selector().register(selectable, 0, self);
-        });
+    attempt(() -> {
+      channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+      sockets.options().forEach(option -> option.afterConnect(channel.socket()));
+      sockets.selector().register(selectable, 0, self);
+    });
   }
 
   private BoxedUnit onSelected(Tuple2<ActorRef, Object> senderAndMessage) {

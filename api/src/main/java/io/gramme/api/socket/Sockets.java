@@ -46,13 +46,12 @@ public record Sockets(
             });
     // Pekko's manager responds after it has created the actor with the selector.
     return Patterns.ask(tcp.manager(), new Identify("selectors"), TIMEOUT)
-        .thenCompose(
-            started -> {
-              system
-                  .actorSelection(tcp.manager().path().child("selectors"))
-                  .tell(start, ActorRef.noSender());
-              return sockets.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-            });
+        .thenCompose(started -> {
+          system
+              .actorSelection(tcp.manager().path().child("selectors"))
+              .tell(start, ActorRef.noSender());
+          return sockets.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        });
   }
 
   /** Closes a channel or a selector that no stream uses. */

@@ -72,11 +72,10 @@ final class Wait<T> {
     }
     // A change between the first attempt and this call is found after the first, short pause.
     Runnable removeListener = attempts.listen(this::onChange);
-    response.whenComplete(
-        (done, failure) -> {
-          removeListener.run();
-          onEnd();
-        });
+    response.whenComplete((done, failure) -> {
+      removeListener.run();
+      onEnd();
+    });
     waiter.whenDisconnected().thenRun(() -> interrupt(Interruption.DISCONNECTED));
     pause();
   }
@@ -87,11 +86,10 @@ final class Wait<T> {
   }
 
   private void onResult(Result<T> result) {
-    ifPermitted(
-        () -> {
-          if (isLast(result)) end(result.response());
-          else pause();
-        });
+    ifPermitted(() -> {
+      if (isLast(result)) end(result.response());
+      else pause();
+    });
   }
 
   private void ifPermitted(Runnable next) {
@@ -153,12 +151,11 @@ final class Wait<T> {
     CompletableFuture.completedStage(step)
         .thenCompose(Supplier::get)
         .thenAccept(then)
-        .whenComplete(
-            (done, failure) -> {
-              if (failure == null) return;
-              all.remove(this);
-              response.completeExceptionally(failure);
-            });
+        .whenComplete((done, failure) -> {
+          if (failure == null) return;
+          all.remove(this);
+          response.completeExceptionally(failure);
+        });
   }
 
   /** Frees the place first, so that the client's next request finds it. */

@@ -205,12 +205,8 @@ public final class FeedBench extends ScenarioCommand {
     return Stream.of(Part.values())
         .filter(part -> scenario.name().startsWith(part.prefix()))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "--feed needs names that begin with one of "
-                        + prefixes
-                        + ": "
-                        + scenario.name()));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "--feed needs names that begin with one of " + prefixes + ": " + scenario.name()));
   }
 }

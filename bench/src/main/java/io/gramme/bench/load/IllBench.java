@@ -48,12 +48,11 @@ public final class IllBench extends ScenarioCommand {
 
   private LoadRun logged(Scenario scenario, PrintWriter requests) {
     var outcomes =
-        new Outcomes(
-            (nanos, hasFailed) ->
-                requests.println(
-                    new LoggedRequest(
-                            scenario.title(), hasFailed, System.currentTimeMillis(), nanos / 1_000)
-                        .line()));
+        new Outcomes((nanos, hasFailed) ->
+            requests.println(
+                new LoggedRequest(
+                        scenario.title(), hasFailed, System.currentTimeMillis(), nanos / 1_000)
+                    .line()));
     return new LoadRun(
         nodes(), scenario, REQUEST_TIMEOUT, () -> Files.exists(folder.resolve("end")), outcomes);
   }

@@ -75,11 +75,10 @@ final class LoadRun {
     try (var loop =
         new EventLoop(targets, scenario, requestTimeout.toNanos(), work, schedule, outcomes)) {
       FutureTask<Void> running =
-          new FutureTask<>(
-              () -> {
-                loop.run();
-                return null;
-              });
+          new FutureTask<>(() -> {
+            loop.run();
+            return null;
+          });
       new Thread(running, "load").start();
       try {
         return measure(loop, running);

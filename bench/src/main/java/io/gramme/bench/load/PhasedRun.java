@@ -29,10 +29,8 @@ record PhasedRun(String name, NavigableMap<Long, String> phases, List<LoggedRequ
     List<LoggedRequest> requests =
         Files.readAllLines(folder.resolve(LoggedRequest.FILE)).stream()
             .flatMap(line -> LoggedRequest.parse(line).stream())
-            .filter(
-                it ->
-                    it.plannedMillis() >= phases.firstKey()
-                        && it.plannedMillis() < phases.lastKey())
+            .filter(it ->
+                it.plannedMillis() >= phases.firstKey() && it.plannedMillis() < phases.lastKey())
             .toList();
     if (requests.isEmpty()) throw new IOException(folder + " has no requests");
     return new PhasedRun(folder.getFileName().toString(), phases, requests);

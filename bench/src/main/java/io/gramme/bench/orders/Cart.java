@@ -61,9 +61,8 @@ public record Cart(SortedMap<String, CartLine> lines) {
   /** The JSON of the cart. Equal carts have equal text. */
   public String json() {
     ObjectNode invoices = JsonText.newObject();
-    lines.forEach(
-        (number, line) ->
-            invoices.putObject(number).put("quantity", line.quantity()).put("price", line.price()));
+    lines.forEach((number, line) ->
+        invoices.putObject(number).put("quantity", line.quantity()).put("price", line.price()));
     ObjectNode cart = JsonText.newObject();
     cart.set("invoices", invoices);
     return JsonText.of(cart).text();

@@ -75,11 +75,10 @@ public record Invoices(List<Invoice> all) {
     for (Invoice invoice : all) {
       invoice
           .buyer()
-          .ifPresent(
-              buyer ->
-                  lines
-                      .computeIfAbsent(buyer, any -> new TreeMap<>())
-                      .put(invoice.number(), invoice.line()));
+          .ifPresent(buyer ->
+              lines
+                  .computeIfAbsent(buyer, any -> new TreeMap<>())
+                  .put(invoice.number(), invoice.line()));
     }
     SortedMap<String, Cart> carts = new TreeMap<>();
     lines.forEach((buyer, cart) -> carts.put(buyer, new Cart(cart)));

@@ -148,11 +148,10 @@ final class Report {
 
   private static String joined(SortedMap<Double, Double> points, String format) {
     StringBuilder row = new StringBuilder();
-    points.forEach(
-        (x, y) -> {
-          if (row.length() > 0) row.append("  ");
-          row.append(String.format(Locale.ROOT, format, x, y));
-        });
+    points.forEach((x, y) -> {
+      if (row.length() > 0) row.append("  ");
+      row.append(String.format(Locale.ROOT, format, x, y));
+    });
     return row.toString();
   }
 

@@ -41,7 +41,8 @@ class BacklogTest {
     boolean isLast = !line.contains("cursor=first");
     String page =
         """
-        {"changes":[{"key":"%s"},{"key":"b"}],"cursor":"next","complete":%b}"""
+        {"changes":[{"key":"%s"},{"key":"b"}],"cursor":"next","complete":%b}\
+        """
             .formatted(isLast ? "c" : "a", isLast);
     return "HTTP/1.1 200 OK\r\nContent-Length: " + page.length() + "\r\n\r\n" + page;
   }

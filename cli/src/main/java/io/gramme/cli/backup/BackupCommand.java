@@ -210,11 +210,10 @@ public final class BackupCommand implements RingBackup.Listener {
     state
         .result()
         .ofOtherHistories()
-        .ifPresent(
-            count ->
-                console.line(
-                    "%s also has backups of another ring, or from before a restore: %d. No command deletes them; delete their .backup files when you no longer need them."
-                        .formatted(state.folder(), count)));
+        .ifPresent(count ->
+            console.line(
+                "%s also has backups of another ring, or from before a restore: %d. No command deletes them; delete their .backup files when you no longer need them."
+                    .formatted(state.folder(), count)));
     if (outcome.isUnrepaired())
       console.errorLine("Warning: " + address + whyUnrepaired(state.result()));
   }

@@ -187,12 +187,10 @@ final class DeleteChecks {
 
   private void compare(Keys keys, Consumer<RecordComparison.Pair> action) {
     try (RecordComparison comparison = new RecordComparison(records, action)) {
-      keys.forEach(
-          (key, siblings) -> {
-            if (siblings.isEmpty() || siblings.isDeleted()) return;
-            if (hasType(key.bucket().type()) && isReadable(key.bucket()))
-              comparison.add(key, siblings);
-          });
+      keys.forEach((key, siblings) -> {
+        if (siblings.isEmpty() || siblings.isDeleted()) return;
+        if (hasType(key.bucket().type()) && isReadable(key.bucket())) comparison.add(key, siblings);
+      });
       comparison.finish();
     }
   }

@@ -176,10 +176,9 @@ final class PropertyRestore {
     }
     // A bucket can have an own value that equals the earlier one of its type, and shows only now.
     if (!changed.isEmpty())
-      buckets.forEach(
-          bucket -> {
-            if (changed.contains(Scope.ofType(bucket.type()))) change(bucket, changed);
-          });
+      buckets.forEach(bucket -> {
+        if (changed.contains(Scope.ofType(bucket.type()))) change(bucket, changed);
+      });
     configuredBuckets().forEach(bucket -> change(bucket, changed));
     for (Bucket bucket : configuredBuckets()) ring.keepOwn(Scope.of(bucket), inBackup(bucket));
     return new Result(created, changed.size(), sentences());

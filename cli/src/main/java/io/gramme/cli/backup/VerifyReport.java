@@ -44,15 +44,14 @@ record VerifyReport(
   List<String> lines() {
     if (intact.isEmpty()) return List.of();
     List<String> lines = new ArrayList<>();
-    intact.forEach(
-        (manifest, backup) ->
-            lines.add(
-                "%s: node %s, %s; all %d files match their checksums"
-                    .formatted(
-                        manifest,
-                        backup.origin().node(),
-                        new Quantity(backup.bytes()).bytes(),
-                        backup.files().size())));
+    intact.forEach((manifest, backup) ->
+        lines.add(
+            "%s: node %s, %s; all %d files match their checksums"
+                .formatted(
+                    manifest,
+                    backup.origin().node(),
+                    new Quantity(backup.bytes()).bytes(),
+                    backup.files().size())));
     lines.addAll(buckets().lines());
     if (counts.inOtherBuckets() > 0)
       lines.add("Keys in buckets that are not listed: " + counts.inOtherBuckets() + ".");
@@ -66,15 +65,14 @@ record VerifyReport(
     List<List<String>> rows = new ArrayList<>();
     counts
         .byBucket()
-        .forEach(
-            (bucket, keys) ->
-                rows.add(
-                    List.of(
-                        bucket.type(),
-                        PrintableText.of(bucket.name().text()),
-                        String.valueOf(catalog.replicasOf(bucket)),
-                        String.valueOf(keys),
-                        String.valueOf(coverage.missingPartitions(bucket)))));
+        .forEach((bucket, keys) ->
+            rows.add(
+                List.of(
+                    bucket.type(),
+                    PrintableText.of(bucket.name().text()),
+                    String.valueOf(catalog.replicasOf(bucket)),
+                    String.valueOf(keys),
+                    String.valueOf(coverage.missingPartitions(bucket)))));
     return new Table(List.of("type", "bucket", "n_val", "keys", "missing partitions"), rows);
   }
 
@@ -84,15 +82,14 @@ record VerifyReport(
     ArrayNode buckets = tree.putArray("buckets");
     counts
         .byBucket()
-        .forEach(
-            (bucket, keys) ->
-                buckets
-                    .addObject()
-                    .put("type", bucket.type())
-                    .put("bucket", bucket.name().text())
-                    .put("n_val", catalog.replicasOf(bucket))
-                    .put("keys", keys)
-                    .put("missing_partitions", coverage.missingPartitions(bucket)));
+        .forEach((bucket, keys) ->
+            buckets
+                .addObject()
+                .put("type", bucket.type())
+                .put("bucket", bucket.name().text())
+                .put("n_val", catalog.replicasOf(bucket))
+                .put("keys", keys)
+                .put("missing_partitions", coverage.missingPartitions(bucket)));
     tree.put("keys", counts.keys()).put("deleted", counts.deleted());
     tree.put("keys_in_other_buckets", counts.inOtherBuckets());
     tree.set("coverage", Documents.tree(coverage.report()));
@@ -102,17 +99,15 @@ record VerifyReport(
   }
 
   private void addBackups(ArrayNode backups) {
-    intact.forEach(
-        (manifest, backup) ->
-            backups
-                .addObject()
-                .put("backup", manifest.toString())
-                .put("node", backup.origin().node().value())
-                .put("begin_millis", backup.takenMillis())
-                .put("files", backup.files().size())
-                .put("bytes", backup.bytes()));
-    damaged.forEach(
-        (manifest, reason) ->
-            backups.addObject().put("backup", manifest.toString()).put("error", reason));
+    intact.forEach((manifest, backup) ->
+        backups
+            .addObject()
+            .put("backup", manifest.toString())
+            .put("node", backup.origin().node().value())
+            .put("begin_millis", backup.takenMillis())
+            .put("files", backup.files().size())
+            .put("bytes", backup.bytes()));
+    damaged.forEach((manifest, reason) ->
+        backups.addObject().put("backup", manifest.toString()).put("error", reason));
   }
 }

@@ -105,13 +105,12 @@ record MachineChecks(Machine machine, long heapBytes) {
     MemoryPlan plan = budget.plan(heapBytes);
     return plan.warning()
         .map(warning -> new Diagnosis("memory", plan.summary(), warning + "."))
-        .orElseGet(
-            () ->
-                Diagnosis.of(
-                    "memory",
-                    plan.summary(),
-                    heapBytes > budget.limits().memoryBytes() / 2,
-                    "The page cache has too little room. Remove -Xmx from jvm.options."));
+        .orElseGet(() ->
+            Diagnosis.of(
+                "memory",
+                plan.summary(),
+                heapBytes > budget.limits().memoryBytes() / 2,
+                "The page cache has too little room. Remove -Xmx from jvm.options."));
   }
 
   private Diagnosis swap() {

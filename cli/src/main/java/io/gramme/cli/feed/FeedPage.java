@@ -20,16 +20,13 @@ record FeedPage(List<ObjectNode> changes, String cursor, boolean isComplete) {
    */
   static FeedPage parse(String text) {
     return RawPage.parse(text, "changes")
-        .map(
-            page ->
-                new FeedPage(
-                    page.items(),
-                    page.rest().path("cursor").asText(""),
-                    page.rest().path("complete").asBoolean()))
+        .map(page ->
+            new FeedPage(
+                page.items(),
+                page.rest().path("cursor").asText(""),
+                page.rest().path("complete").asBoolean()))
         .filter(page -> !page.cursor().isEmpty())
-        .orElseThrow(
-            () ->
-                new StoppedException(
-                    Exit.REFUSED, "The response of the node is no page of changes."));
+        .orElseThrow(() ->
+            new StoppedException(Exit.REFUSED, "The response of the node is no page of changes."));
   }
 }

@@ -47,10 +47,8 @@ record BatchRequests(FailoverSession ring, ObjectPath bucket, String parameters)
         RawPage.parse(response.text(), "results")
             .map(RawPage::items)
             .filter(all -> all.size() == sent.size())
-            .orElseThrow(
-                () ->
-                    StoppedException.of(
-                        "A batch for " + bucket + " has failed", response.refusal()));
+            .orElseThrow(() ->
+                StoppedException.of("A batch for " + bucket + " has failed", response.refusal()));
     long begun = results.stream().takeWhile(it -> it.path("begun").asBoolean(true)).count();
     return results.subList(0, Math.max(1, (int) begun));
   }

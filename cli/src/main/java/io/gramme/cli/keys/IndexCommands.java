@@ -90,11 +90,8 @@ public final class IndexCommands {
         .put("with_term", survey.withTerm());
     survey
         .withoutTerm()
-        .forEach(
-            (why, count) ->
-                result
-                    .withObjectProperty("without_term")
-                    .put(Ascii.toLowerCase(why.name()), count));
+        .forEach((why, count) ->
+            result.withObjectProperty("without_term").put(Ascii.toLowerCase(why.name()), count));
     SurveyText text = new SurveyText(survey);
     if (gap.isEmpty() || survey.values() > 0) text.counts().forEach(result.putArray("notes")::add);
     text.warning().ifPresent(session.console()::errorLine);

@@ -58,14 +58,13 @@ public record IndexEntries(SortedMap<String, List<String>> terms) {
     SortedMap<String, List<String>> terms = new TreeMap<>();
     value
         .headers()
-        .forEach(
-            (header, bytes) -> {
-              if (!header.startsWith(Attributes.INDEX)) return;
-              String name = header.substring(Attributes.INDEX.length());
-              String text =
-                  new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
-              terms.put(name, Attributes.terms(name, text));
-            });
+        .forEach((header, bytes) -> {
+          if (!header.startsWith(Attributes.INDEX)) return;
+          String name = header.substring(Attributes.INDEX.length());
+          String text =
+              new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+          terms.put(name, Attributes.terms(name, text));
+        });
     return new IndexEntries(terms);
   }
 
@@ -79,11 +78,10 @@ public record IndexEntries(SortedMap<String, List<String>> terms) {
   /** A list of terms for each name. */
   public ObjectNode tree() {
     ObjectNode tree = NodeSession.document();
-    terms.forEach(
-        (name, texts) -> {
-          ArrayNode list = tree.putArray(name);
-          texts.forEach(list::add);
-        });
+    terms.forEach((name, texts) -> {
+      ArrayNode list = tree.putArray(name);
+      texts.forEach(list::add);
+    });
     return tree;
   }
 }

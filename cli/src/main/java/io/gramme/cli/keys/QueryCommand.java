@@ -128,11 +128,10 @@ public final class QueryCommand {
 
   private static IndexName index(ParsedArguments parsed) {
     return IndexName.parse(bytes(parsed.second(), parsed))
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "The name of an index ends in _bin, _int, _num or _text, as in %s_bin."
-                        .formatted(new Excerpt(parsed.second()))));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "The name of an index ends in _bin, _int, _num or _text, as in %s_bin."
+                    .formatted(new Excerpt(parsed.second()))));
   }
 
   private static Blob bytes(String argument, ParsedArguments parsed) {

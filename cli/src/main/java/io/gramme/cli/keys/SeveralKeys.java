@@ -19,10 +19,9 @@ record SeveralKeys(NodeSession session, ParsedArguments parsed) {
   NodeResponse print() {
     List<ObjectPath> left =
         parsed.arguments().stream()
-            .map(
-                it ->
-                    ObjectPath.ofKey(
-                        it, KeyCommands.typeOf(parsed), parsed.has(KeyCommands.ENCODED.name())))
+            .map(it ->
+                ObjectPath.ofKey(
+                    it, KeyCommands.typeOf(parsed), parsed.has(KeyCommands.ENCODED.name())))
             .toList();
     FailoverSession ring = new FailoverSession(session, false);
     List<Integer> failures = new ArrayList<>();

@@ -18,9 +18,8 @@ public record SurveyText(FieldSurvey survey) {
         .forEach((why, count) -> lines.add("%d without a term: %s.".formatted(count, why.text())));
     survey
         .withSomeTerms()
-        .forEach(
-            (why, count) ->
-                lines.add("%d without some of their terms: %s.".formatted(count, why.text())));
+        .forEach((why, count) ->
+            lines.add("%d without some of their terms: %s.".formatted(count, why.text())));
     return lines;
   }
 

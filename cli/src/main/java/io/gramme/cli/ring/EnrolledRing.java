@@ -59,9 +59,10 @@ record EnrolledRing(NodeSession session) {
         session.get("/admin/security").tree().path("access").asText().equals("enforce");
     if (!isClosed) return "A ring of " + inWords(ids) + " serves, also clients without a user.";
     return """
-        A ring of %s serves, with TLS and users.
-        Backups lack its key. To keep its CA after the loss of all hosts, save: %s secure key
-        Next: %s user add NAME --out FOLDER"""
+    A ring of %s serves, with TLS and users.
+    Backups lack its key. To keep its CA after the loss of all hosts, save: %s secure key
+    Next: %s user add NAME --out FOLDER\
+    """
         .formatted(inWords(ids), Program.NAME, Program.NAME);
   }
 

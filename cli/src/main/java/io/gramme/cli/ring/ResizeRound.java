@@ -80,12 +80,9 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
     return unlisted
         .filter(node -> node.mayExist() && !node.lacksRing())
         .findFirst()
-        .<ResizeStep>map(
-            node ->
-                new Wait(
-                    "no listed node has a ring, but the node at "
-                        + node.address()
-                        + " may have one"))
+        .<ResizeStep>map(node ->
+            new Wait(
+                "no listed node has a ring, but the node at " + node.address() + " may have one"))
         .orElse(step);
   }
 
@@ -125,19 +122,17 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
             ? Optional.empty()
             : tooFew(participants.size() - unlisted.size() + joining.size(), ring.replicas());
     return refusal
-        .or(
-            () ->
-                joining.isEmpty() && unlisted.isEmpty()
-                    ? Optional.empty()
-                    : waitForMembers(participants))
+        .or(() ->
+            joining.isEmpty() && unlisted.isEmpty()
+                ? Optional.empty()
+                : waitForMembers(participants))
         .or(() -> joining.stream().findFirst().map(node -> join(node, staged)))
         .or(() -> waitForHints(withHints))
-        .or(
-            () ->
-                unlisted.stream()
-                    .map(MemberStatus::id)
-                    .max(ID_ORDER)
-                    .map(id -> towards(LEAVE, id, new StageLeave(id), staged)))
+        .or(() ->
+            unlisted.stream()
+                .map(MemberStatus::id)
+                .max(ID_ORDER)
+                .map(id -> towards(LEAVE, id, new StageLeave(id), staged)))
         .orElse(staged.changes().isEmpty() ? done(ring) : new Clear(textsOf(staged)));
   }
 
@@ -172,11 +167,10 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
 
   private static Optional<ResizeStep> unreachable(List<MemberStatus> unlisted) {
     return firstUnreachable(unlisted)
-        .map(
-            id ->
-                new Refuse(
-                    id
-                        + " is to leave, but is unreachable. Start it, or use force-remove if it is lost for good"));
+        .map(id ->
+            new Refuse(
+                id
+                    + " is to leave, but is unreachable. Start it, or use force-remove if it is lost for good"));
   }
 
   private static Optional<String> firstUnreachable(List<MemberStatus> nodes) {

@@ -68,11 +68,10 @@ record SlowView(List<MemberResponse<SlowList>> members) {
     String peer = request.slowestPeer().orElse("");
     return request.waitedMillis().entrySet().stream()
         .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
-        .map(
-            it -> {
-              boolean isNamed = it.getKey().equals("peer") && !peer.isEmpty();
-              return it.getKey() + (isNamed ? " " + peer : "") + " " + rounded(it.getValue());
-            })
+        .map(it -> {
+          boolean isNamed = it.getKey().equals("peer") && !peer.isEmpty();
+          return it.getKey() + (isNamed ? " " + peer : "") + " " + rounded(it.getValue());
+        })
         .collect(Collectors.joining(", "));
   }
 

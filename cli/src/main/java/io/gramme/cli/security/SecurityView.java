@@ -41,13 +41,12 @@ record SecurityView(SecurityStatus status, List<String> fingerprints) {
     }
 
     Optional<String> advice() {
-      return next.map(
-          step ->
-              (step.blockedBy().isEmpty() ? NEXT : NEXT_WHEN_POSSIBLE)
-                  + "secure "
-                  + name
-                  + " "
-                  + step.level());
+      return next.map(step ->
+          (step.blockedBy().isEmpty() ? NEXT : NEXT_WHEN_POSSIBLE)
+              + "secure "
+              + name
+              + " "
+              + step.level());
     }
   }
 

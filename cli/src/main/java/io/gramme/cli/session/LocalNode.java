@@ -24,12 +24,11 @@ public record LocalNode(
   /** Reads a run directory. The result is empty if no node has written to it. */
   public static Optional<LocalNode> in(Path run) {
     return text(run.resolve("address"))
-        .map(
-            address ->
-                new LocalNode(
-                    address,
-                    text(run.resolve("tls-dir")).map(folder -> filesIn(Path.of(folder), run)),
-                    text(run.resolve("data-dir")).map(Path::of)));
+        .map(address ->
+            new LocalNode(
+                address,
+                text(run.resolve("tls-dir")).map(folder -> filesIn(Path.of(folder), run)),
+                text(run.resolve("data-dir")).map(Path::of)));
   }
 
   /** A node of 0.6.0 writes no names. */

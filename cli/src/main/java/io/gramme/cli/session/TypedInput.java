@@ -30,11 +30,10 @@ public record TypedInput(ParseResult parsed, Map<String, String> defaults) {
 
   private Stream<String> variables() {
     return ConnectionOptions.VARIABLES.entrySet().stream()
-        .flatMap(
-            each ->
-                ArgumentText.OF_THIS_PROCESS
-                    .objection(each.getKey(), defaults.getOrDefault(each.getValue(), ""))
-                    .stream());
+        .flatMap(each ->
+            ArgumentText.OF_THIS_PROCESS
+                .objection(each.getKey(), defaults.getOrDefault(each.getValue(), ""))
+                .stream());
   }
 
   private Stream<String> directories() {
@@ -46,11 +45,10 @@ public record TypedInput(ParseResult parsed, Map<String, String> defaults) {
 
   private static Stream<String> objections(OptionSpec option) {
     return option.stringValues().stream()
-        .flatMap(
-            value ->
-                new TypedPath(Path.of(value))
-                        .objection()
-                        .map(reason -> option.longestName() + " " + value + " " + reason)
-                        .stream());
+        .flatMap(value ->
+            new TypedPath(Path.of(value))
+                    .objection()
+                    .map(reason -> option.longestName() + " " + value + " " + reason)
+                    .stream());
   }
 }

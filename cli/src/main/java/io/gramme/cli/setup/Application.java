@@ -91,13 +91,12 @@ final class Application {
    */
   List<Change> dryRun() {
     List<Change> changes = new ArrayList<>();
-    patiently(
-        () -> {
-          SetUpComparison comparison = compare();
-          changes.addAll(comparison.changes());
-          for (AddSecret each : comparison.secrets().keySet())
-            notes.add("A dry run does not compare the secret of " + each.name() + ".");
-        });
+    patiently(() -> {
+      SetUpComparison comparison = compare();
+      changes.addAll(comparison.changes());
+      for (AddSecret each : comparison.secrets().keySet())
+        notes.add("A dry run does not compare the secret of " + each.name() + ".");
+    });
     return changes;
   }
 

@@ -132,15 +132,13 @@ public final class ApplyCommand {
     RingSchema.read(session)
         .own()
         .properties()
-        .forEach(
-            (scope, values) -> {
-              JsonNode properties = JsonObjects.MAPPER.valueToTree(values);
-              if (scope.isType()) types.set(scope.type(), properties);
-              else
-                buckets.set(
-                    withoutPlus(scope.type() + "/" + PercentCode.encode(scope.bucket())),
-                    properties);
-            });
+        .forEach((scope, values) -> {
+          JsonNode properties = JsonObjects.MAPPER.valueToTree(values);
+          if (scope.isType()) types.set(scope.type(), properties);
+          else
+            buckets.set(
+                withoutPlus(scope.type() + "/" + PercentCode.encode(scope.bucket())), properties);
+        });
     for (UserList.User user : UserChange.usersAt(session)) {
       ObjectNode fields = users.putObject(user.name());
       user.from().forEach(fields.putArray(WantedUser.FROM)::add);

@@ -36,13 +36,10 @@ record Field(SetUpText source, List<String> path, Object value) {
   List<Field> fields() {
     if (!(value instanceof Map<?, ?> object)) throw needs("fields in braces, or {}");
     List<Field> fields = new ArrayList<>();
-    object.forEach(
-        (name, inner) ->
-            fields.add(
-                new Field(
-                    source,
-                    Stream.concat(path.stream(), Stream.of(name.toString())).toList(),
-                    inner)));
+    object.forEach((name, inner) ->
+        fields.add(
+            new Field(
+                source, Stream.concat(path.stream(), Stream.of(name.toString())).toList(), inner)));
     fields.sort(Comparator.comparing(Field::name));
     return fields;
   }

@@ -58,12 +58,10 @@ record Readiness(NodeSession session) {
             Scope::type);
     wanted
         .properties()
-        .forEach(
-            (scope, values) -> {
-              if (values.get(BucketProperties.INDEXES) instanceof Map<?, ?> named)
-                bucketsOf(scope, withIndexes)
-                    .forEach(bucket -> requireBuilt(bucket, named.keySet()));
-            });
+        .forEach((scope, values) -> {
+          if (values.get(BucketProperties.INDEXES) instanceof Map<?, ?> named)
+            bucketsOf(scope, withIndexes).forEach(bucket -> requireBuilt(bucket, named.keySet()));
+        });
   }
 
   /** With a warning, every key has a majority, and the other votes need an operator. */

@@ -68,20 +68,18 @@ public record RingSchema(
   /** What clients have set, without the properties that have no effect. */
   public Schema own() {
     Map<Scope, Map<String, Object>> all = new HashMap<>();
-    types.forEach(
-        (name, type) -> {
-          Map<String, Object> values = changeable(type.asMap(), type);
-          Side side = Side.ofType(name, type);
-          values.keySet().removeIf(property -> !side.isSet(property));
-          values.putAll(kindOf(type));
-          if (!values.isEmpty() || BucketCatalog.EMPTY.ofType(name).isEmpty())
-            all.put(Scope.ofType(name), values);
-        });
-    buckets.forEach(
-        (scope, own) -> {
-          Map<String, Object> values = changeable(own, of(scope).orElseThrow());
-          if (!values.isEmpty()) all.put(scope, values);
-        });
+    types.forEach((name, type) -> {
+      Map<String, Object> values = changeable(type.asMap(), type);
+      Side side = Side.ofType(name, type);
+      values.keySet().removeIf(property -> !side.isSet(property));
+      values.putAll(kindOf(type));
+      if (!values.isEmpty() || BucketCatalog.EMPTY.ofType(name).isEmpty())
+        all.put(Scope.ofType(name), values);
+    });
+    buckets.forEach((scope, own) -> {
+      Map<String, Object> values = changeable(own, of(scope).orElseThrow());
+      if (!values.isEmpty()) all.put(scope, values);
+    });
     return new Schema(all, false);
   }
 

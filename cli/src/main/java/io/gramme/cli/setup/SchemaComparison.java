@@ -78,11 +78,10 @@ public final class SchemaComparison {
     this.types = new HashMap<>(ring.types());
     wanted
         .properties()
-        .forEach(
-            (scope, values) -> {
-              if (!scope.isType()) compareBucket(scope, values);
-              else if (!compareType(scope, values)) rejectedTypes.add(scope.type());
-            });
+        .forEach((scope, values) -> {
+          if (!scope.isType()) compareBucket(scope, values);
+          else if (!compareType(scope, values)) rejectedTypes.add(scope.type());
+        });
   }
 
   /** The changes in their order. A type or bucket with an objection has none. */

@@ -97,10 +97,9 @@ final class SetUpFile {
             .nameAsScope()
             .filter(it -> it.extent() == GrantScope.Extent.BUCKET)
             .map(it -> new Scope(it.type(), it.bucket()))
-            .orElseThrow(
-                () ->
-                    bucket.invalid(
-                        "a bucket is TYPE/BUCKET, with %2F for a slash and %2A for an asterisk of its name"));
+            .orElseThrow(() ->
+                bucket.invalid(
+                    "a bucket is TYPE/BUCKET, with %2F for a slash and %2A for an asterisk of its name"));
     if (paths.put(scope, bucket.path()) != null)
       throw bucket.invalid("the file has this bucket in two spellings");
     return scope;

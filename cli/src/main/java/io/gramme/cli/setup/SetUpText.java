@@ -121,10 +121,9 @@ final class SetUpText {
 
   private void accept(String token, boolean isQuoted) {
     objection(token, isQuoted)
-        .ifPresent(
-            reason -> {
-              throw new IllegalArgumentException(at(line, reason));
-            });
+        .ifPresent(reason -> {
+          throw new IllegalArgumentException(at(line, reason));
+        });
     switch (token) {
       case "{", "[" -> open(token.equals("["));
       case "}", "]" -> {

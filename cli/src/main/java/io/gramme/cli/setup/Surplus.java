@@ -34,12 +34,11 @@ final class Surplus {
     Map<Scope, Map<String, Object>> own = ring.own().properties();
     file.schema()
         .properties()
-        .forEach(
-            (scope, wanted) -> {
-              if (!own.containsKey(scope)) return;
-              addProperties(scope, wanted, own.get(scope));
-              addIndexes(scope, wanted);
-            });
+        .forEach((scope, wanted) -> {
+          if (!own.containsKey(scope)) return;
+          addProperties(scope, wanted, own.get(scope));
+          addIndexes(scope, wanted);
+        });
     Map<String, UserList.User> byName = Maps.uniqueIndex(users, UserList.User::name);
     for (WantedUser wanted : file.users()) {
       if (!byName.containsKey(wanted.name())) continue;

@@ -51,11 +51,10 @@ record WantedUser(
 
   private static List<Network> networks(Field from) {
     return from.texts("[\"10.1.0.0/16\"]").stream()
-        .map(
-            text ->
-                Network.parse(text)
-                    .orElseThrow(
-                        () -> from.invalid(new Excerpt(text) + " is no network like 10.1.0.0/16")))
+        .map(text ->
+            Network.parse(text)
+                .orElseThrow(
+                    () -> from.invalid(new Excerpt(text) + " is no network like 10.1.0.0/16")))
         .toList();
   }
 

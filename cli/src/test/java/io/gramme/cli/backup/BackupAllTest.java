@@ -33,7 +33,8 @@ class BackupAllTest {
         """
         [{"id":"n1","http":"advertised:1","self":true},
          {"id":"n2","http":"h2:1"},
-         {"id":"n3","http":"h3:1"}]""");
+         {"id":"n3","http":"h3:1"}]\
+        """);
   }
 
   @Test

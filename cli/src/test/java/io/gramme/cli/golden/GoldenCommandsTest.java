@@ -43,9 +43,8 @@ class GoldenCommandsTest {
 
   private static String inLocalTime(String text) {
     return TIME.matcher(text)
-        .replaceAll(
-            time ->
-                FORM.withZone(ZoneId.systemDefault())
-                    .format(LocalDateTime.parse(time.group(), FORM).toInstant(ZoneOffset.UTC)));
+        .replaceAll(time ->
+            FORM.withZone(ZoneId.systemDefault())
+                .format(LocalDateTime.parse(time.group(), FORM).toInstant(ZoneOffset.UTC)));
   }
 }

@@ -42,12 +42,11 @@ class PatchCommandsTest {
   @Test
   void conditionInOrdinaryBucketStatesTheOutcome() {
     Map.of("not_ready", 4, "outcome_unknown", 3)
-        .forEach(
-            (reason, exit) -> {
-              runner.nodes.respond(
-                  KEY.replace("PATCH", "DELETE"), response(503, reason, "x-gramme-reason", reason));
-              assertThat(runner.run("del", "b/k", "--if-match", "a")).isEqualTo(exit);
-            });
+        .forEach((reason, exit) -> {
+          runner.nodes.respond(
+              KEY.replace("PATCH", "DELETE"), response(503, reason, "x-gramme-reason", reason));
+          assertThat(runner.run("del", "b/k", "--if-match", "a")).isEqualTo(exit);
+        });
     assertThat(runner.err())
         .contains("not_ready. Nothing was changed.", "outcome_unknown. The outcome is unknown");
   }

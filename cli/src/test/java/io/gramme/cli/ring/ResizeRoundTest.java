@@ -148,11 +148,10 @@ class ResizeRoundTest {
         document(Map.of("replicas", 3, "members", members, "settled", isSettled), RingStatus.class);
     List<MemberStatus> participants =
         members.stream()
-            .map(
-                id ->
-                    document(
-                        Map.of("id", id, "http", id + ":1", "reachable", !id.equals(unreachable)),
-                        MemberStatus.class))
+            .map(id ->
+                document(
+                    Map.of("id", id, "http", id + ":1", "reachable", !id.equals(unreachable)),
+                    MemberStatus.class))
             .toList();
     var changes =
         new StagedList(

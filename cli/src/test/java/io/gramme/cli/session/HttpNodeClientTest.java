@@ -54,13 +54,12 @@ class HttpNodeClientTest {
     byte[] errorFrame = {0, 0, 0, 7, 0, 0x0a, 2, 'n', 'o', 0x10, 0};
     try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       FutureTask<byte[]> node =
-          new FutureTask<>(
-              () -> {
-                try (Socket client = port.accept()) {
-                  client.getOutputStream().write(errorFrame);
-                  return client.getInputStream().readAllBytes();
-                }
-              });
+          new FutureTask<>(() -> {
+            try (Socket client = port.accept()) {
+              client.getOutputStream().write(errorFrame);
+              return client.getInputStream().readAllBytes();
+            }
+          });
       new Thread(node).start();
       NodeSession session = new NodeSession(CLIENT, "127.0.0.1:" + port.getLocalPort());
       assertThatThrownBy(() -> session.get("/admin/ring"))

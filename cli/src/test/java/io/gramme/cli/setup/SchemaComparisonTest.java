@@ -77,14 +77,13 @@ class SchemaComparisonTest {
             BucketProperties.ownOf(DataType.HLL),
             " with gramme_consistent=true",
             BucketProperties.ownOfConsistent(5))
-        .forEach(
-            (values, stored) -> {
-              RingSchema source = ring(stored, Map.of());
-              assertThat(changes(source.copyFor(none), none))
-                  .containsExactly("create the bucket type shop" + values);
-              assertThat(changes(source.copyFor(source), source)).isEmpty();
-              assertThat(changes(source.own(), source)).isEmpty();
-            });
+        .forEach((values, stored) -> {
+          RingSchema source = ring(stored, Map.of());
+          assertThat(changes(source.copyFor(none), none))
+              .containsExactly("create the bucket type shop" + values);
+          assertThat(changes(source.copyFor(source), source)).isEmpty();
+          assertThat(changes(source.own(), source)).isEmpty();
+        });
   }
 
   @Test

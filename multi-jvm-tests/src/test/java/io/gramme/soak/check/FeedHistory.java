@@ -91,11 +91,10 @@ record FeedHistory(
   private long possiblyLostLogs(Span page) {
     return faults.stream()
         .filter(fault -> !page.precedes(fault.span()) && losesLog(fault, page))
-        .filter(
-            fault ->
-                all(MirrorAudit.class)
-                    .map(MirrorAudit::span)
-                    .noneMatch(audit -> fault.span().precedes(audit) && audit.precedes(page)))
+        .filter(fault ->
+            all(MirrorAudit.class)
+                .map(MirrorAudit::span)
+                .noneMatch(audit -> fault.span().precedes(audit) && audit.precedes(page)))
         .count();
   }
 

@@ -39,11 +39,10 @@ record SessionRules(Key key, List<SessionStep> steps) {
     List<SessionStep> ends = steps.stream().filter(this::showsEnd).toList();
     return evidence()
         .filter(SessionStep::hasSucceeded)
-        .flatMap(
-            found ->
-                ends.stream()
-                    .filter(end -> end.span().precedes(found.span()))
-                    .map(end -> violation(Type.RETURNED, found, "finds it after " + words(end))));
+        .flatMap(found ->
+            ends.stream()
+                .filter(end -> end.span().precedes(found.span()))
+                .map(end -> violation(Type.RETURNED, found, "finds it after " + words(end))));
   }
 
   private Stream<Violation> lost() {

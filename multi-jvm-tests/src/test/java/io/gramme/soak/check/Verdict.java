@@ -74,19 +74,16 @@ public final class Verdict {
         all(Fault.class).filter(it -> it.kind() == FaultKind.LOST_DISK).map(Fault::span).toList();
     all(Entry.OfKey.class)
         .collect(groupingBy(Entry.OfKey::key, LinkedHashMap::new, toList()))
-        .forEach(
-            (key, entries) -> {
-              if (key.kind() == Key.Kind.CONSISTENT)
-                consistentKeys.add(new ConsistentHistory(key, entries));
-              else keys.add(new KeyHistory(key, entries, lostDisks));
-            });
+        .forEach((key, entries) -> {
+          if (key.kind() == Key.Kind.CONSISTENT)
+            consistentKeys.add(new ConsistentHistory(key, entries));
+          else keys.add(new KeyHistory(key, entries, lostDisks));
+        });
     List<Fault> faults = all(Fault.class).toList();
     all(Entry.OfFeed.class)
         .collect(groupingBy(Entry.OfFeed::feed, LinkedHashMap::new, toList()))
-        .forEach(
-            (feed, entries) ->
-                feeds.add(
-                    new FeedHistory(feed, entries, byName(feed, keys, KeyHistory::key), faults)));
+        .forEach((feed, entries) ->
+            feeds.add(new FeedHistory(feed, entries, byName(feed, keys, KeyHistory::key), faults)));
     all(SessionStep.class)
         .collect(groupingBy(SessionStep::key, LinkedHashMap::new, toList()))
         .forEach((key, steps) -> sessions.add(new SessionRules(key, steps)));

@@ -178,9 +178,8 @@ public final class AccessKeeper
     AccessKey key = AccessKey.HORIZON;
     return entries
         .horizonAt(time, Horizon.MIN_BYTES)
-        .map(
-            it ->
-                entries.changed(key, it, new Dot(writerId, ++lastDot), ChangeId.NONE, clock.now()))
+        .map(it ->
+            entries.changed(key, it, new Dot(writerId, ++lastDot), ChangeId.NONE, clock.now()))
         .map(versions -> AccessEntry.of(key, versions));
   }
 

@@ -48,11 +48,10 @@ record UserEntries(PersistentMap<AccessKey, Siblings> entries, Optional<User> us
   }
 
   private Optional<User> withGrant(AccessKey key, Siblings versions) {
-    return user.map(
-        it ->
-            GrantScope.parse(key.scope())
-                .map(scope -> it.withGrant(scope, permissions(versions, it)))
-                .orElse(it));
+    return user.map(it ->
+        GrantScope.parse(key.scope())
+            .map(scope -> it.withGrant(scope, permissions(versions, it)))
+            .orElse(it));
   }
 
   /** The permissions of a grant, if they belong to this user and not to a former one. */

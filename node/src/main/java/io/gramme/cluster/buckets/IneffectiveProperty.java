@@ -105,10 +105,9 @@ public record IneffectiveProperty(String name, boolean isOverruled) {
         .filter(each -> asksForEffect(each.getKey(), each.getValue()))
         .map(Map.Entry::getKey)
         .sorted()
-        .map(
-            name ->
-                new IneffectiveProperty(
-                    name, effective.isConsistent() && ConsistentRules.ignores(name)))
+        .map(name ->
+            new IneffectiveProperty(
+                name, effective.isConsistent() && ConsistentRules.ignores(name)))
         .toList();
   }
 
@@ -117,12 +116,11 @@ public record IneffectiveProperty(String name, boolean isOverruled) {
     SortedMap<Scope, List<IneffectiveProperty>> all = new TreeMap<>(BY_NAME);
     catalog
         .entries()
-        .forEach(
-            (scope, entry) ->
-                effective(catalog, scope)
-                    .map(effective -> among(entry.values(), effective))
-                    .filter(found -> !found.isEmpty())
-                    .ifPresent(found -> all.put(scope, found)));
+        .forEach((scope, entry) ->
+            effective(catalog, scope)
+                .map(effective -> among(entry.values(), effective))
+                .filter(found -> !found.isEmpty())
+                .ifPresent(found -> all.put(scope, found)));
     return all;
   }
 

@@ -58,12 +58,11 @@ public final class PropertyRules {
     PropertyRules rules = new PropertyRules(current, change);
     List<Problem> problems = new ArrayList<>();
     new TreeMap<>(change)
-        .forEach(
-            (name, value) ->
-                rules
-                    .problem(name, value)
-                    .map(each -> rules.withForm(each, value))
-                    .ifPresent(problems::add));
+        .forEach((name, value) ->
+            rules
+                .problem(name, value)
+                .map(each -> rules.withForm(each, value))
+                .ifPresent(problems::add));
     if (problems.isEmpty()) rules.belowQuorum().ifPresent(problems::add);
     return problems;
   }

@@ -61,12 +61,11 @@ public record PropertyTimes(HybridTime reset, Map<String, HybridTime> byName) {
           .times()
           .get()
           .byName
-          .forEach(
-              (name, time) -> {
-                if (time.compareTo(times.getOrDefault(name, reset)) < 0) return;
-                times.put(name, time);
-                values.put(name, entry.values().get(name));
-              });
+          .forEach((name, time) -> {
+            if (time.compareTo(times.getOrDefault(name, reset)) < 0) return;
+            times.put(name, time);
+            values.put(name, entry.values().get(name));
+          });
     Entry merged =
         new PropertyTimes(reset, times)
             .entry(later.time().next(), authorOf(earlier, later), values);

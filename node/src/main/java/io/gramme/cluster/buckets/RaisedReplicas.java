@@ -43,11 +43,10 @@ public record RaisedReplicas(Map<Scope, Integer> former) {
     for (String type : now.types()) addIfRaised(former, Scope.ofType(type), stored, now);
     Map<Scope, Integer> all = Map.copyOf(former);
     // A type stands for those of its buckets that have the same number.
-    all.forEach(
-        (scope, filled) -> {
-          if (!scope.isType() && filled.equals(all.get(Scope.ofType(scope.type()))))
-            former.remove(scope);
-        });
+    all.forEach((scope, filled) -> {
+      if (!scope.isType() && filled.equals(all.get(Scope.ofType(scope.type()))))
+        former.remove(scope);
+    });
     return new RaisedReplicas(former);
   }
 

@@ -93,9 +93,8 @@ public record StoredIndexes(Map<String, Object> values) {
   Map<String, Object> toStore(Map<String, Object> change, StoredIndexes type) {
     Map<String, String> below = lowerLayers(type);
     Map<String, Object> stored = new HashMap<>(change);
-    stored.replaceAll(
-        (name, value) ->
-            isSingle(name) && value instanceof Boolean ? !below.containsKey(indexOf(name)) : value);
+    stored.replaceAll((name, value) ->
+        isSingle(name) && value instanceof Boolean ? !below.containsKey(indexOf(name)) : value);
     return stored;
   }
 
@@ -134,12 +133,11 @@ public record StoredIndexes(Map<String, Object> values) {
 
   private Map<String, String> withSingleOnes(Map<String, String> below) {
     Map<String, String> fields = new HashMap<>(below);
-    values.forEach(
-        (name, value) -> {
-          if (!isSingle(name)) return;
-          if (value instanceof String field) fields.put(indexOf(name), field);
-          else if (Boolean.FALSE.equals(value)) fields.remove(indexOf(name));
-        });
+    values.forEach((name, value) -> {
+      if (!isSingle(name)) return;
+      if (value instanceof String field) fields.put(indexOf(name), field);
+      else if (Boolean.FALSE.equals(value)) fields.remove(indexOf(name));
+    });
     return fields;
   }
 

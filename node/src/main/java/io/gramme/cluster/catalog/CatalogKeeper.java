@@ -193,12 +193,10 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
 
   public static <C extends Change, S extends Catalog<S, E>, E> Behavior<Command> create(
       CatalogRules<C, S, E> rules, Dependencies<S> dependencies) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    Behaviors.supervise(new CatalogKeeper<>(context, timers, rules, dependencies))
-                        .onFailure(EventRejectedException.class, SupervisorStrategy.restart())));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers ->
+            Behaviors.supervise(new CatalogKeeper<>(context, timers, rules, dependencies))
+                .onFailure(EventRejectedException.class, SupervisorStrategy.restart())));
   }
 
   private CatalogKeeper(
@@ -337,12 +335,11 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
     writing = Optional.of(client);
     return Effect()
         .persist(rules.adopted(List.of(entry)))
-        .thenRun(
-            now -> {
-              writing = Optional.empty();
-              publish(now);
-              sendToPeers(List.of(entry), client);
-            });
+        .thenRun(now -> {
+          writing = Optional.empty();
+          publish(now);
+          sendToPeers(List.of(entry), client);
+        });
   }
 
   private void sendToPeers(List<E> entries, ActorRef<Outcome> client) {
@@ -371,12 +368,11 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
     if (dependencies.isDiskFull().getAsBoolean()) return Effect().none();
     return Effect()
         .persist(rules.adopted(wanted))
-        .thenRun(
-            now -> {
-              publish(now);
-              confirm(received);
-              if (needsDigest()) compare(now, received.from());
-            });
+        .thenRun(now -> {
+          publish(now);
+          confirm(received);
+          if (needsDigest()) compare(now, received.from());
+        });
   }
 
   private void confirm(Entries<?> received) {
@@ -386,11 +382,10 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   private Effect<Adopted<E>, S> onEntriesStored(S catalog, EntriesStored stored) {
     pending
         .confirm(stored.round(), stored.from())
-        .ifPresent(
-            client -> {
-              timers.cancel(stored.round());
-              client.tell(new Done());
-            });
+        .ifPresent(client -> {
+          timers.cancel(stored.round());
+          client.tell(new Done());
+        });
     transfers.confirm(stored.round()).ifPresent(this::send);
     return Effect().none();
   }
@@ -399,12 +394,11 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   private Effect<Adopted<E>, S> onTimeoutPassed(S catalog, TimeoutPassed timeout) {
     pending
         .remove(timeout.round())
-        .ifPresent(
-            change -> {
-              Set<NodeId> missing = new TreeSet<>(change.awaited());
-              missing.retainAll(peers.reachable());
-              change.client().tell(missing.isEmpty() ? new Done() : new Unconfirmed(missing));
-            });
+        .ifPresent(change -> {
+          Set<NodeId> missing = new TreeSet<>(change.awaited());
+          missing.retainAll(peers.reachable());
+          change.client().tell(missing.isEmpty() ? new Done() : new Unconfirmed(missing));
+        });
     transfers.abandon(timeout.round());
     return Effect().none();
   }
@@ -420,10 +414,8 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
     return apply(
         catalog,
         sender(compare)
-            .map(
-                peer ->
-                    completeness.onDigest(
-                        peer, compare.digest(), compare.partial(), catalog.digest()))
+            .map(peer ->
+                completeness.onDigest(peer, compare.digest(), compare.partial(), catalog.digest()))
             .orElse(completeness));
   }
 
@@ -479,11 +471,10 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
     readers.removeAll(compared);
     readers.stream()
         .limit(MAX_CONCURRENT_REQUESTS)
-        .forEach(
-            peer -> {
-              compared.add(peer);
-              compare(catalog, peer);
-            });
+        .forEach(peer -> {
+          compared.add(peer);
+          compare(catalog, peer);
+        });
   }
 
   private void compare(S catalog, NodeId peer) {

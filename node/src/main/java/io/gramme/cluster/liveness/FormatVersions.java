@@ -81,10 +81,9 @@ public record FormatVersions(int wire, Set<String> features) {
   public static FormatVersions of(NodeSelf peer) {
     Map<String, Integer> numbers = new TreeMap<>();
     peer.formats()
-        .forEach(
-            (name, value) -> {
-              if (value instanceof Number number) numbers.put(name, number.intValue());
-            });
+        .forEach((name, value) -> {
+          if (value instanceof Number number) numbers.put(name, number.intValue());
+        });
     if (!numbers.containsKey(WIRE)) return new FormatVersions(0, Set.of());
     Set<String> features =
         numbers.keySet().stream()

@@ -164,11 +164,10 @@ public final class Lateness {
   public synchronized Map<NodeId, Work> lasting() {
     judge();
     Map<NodeId, Work> lasting = new HashMap<>();
-    nodes.forEach(
-        (id, node) -> {
-          if (node.of(Work.READ).staysLate(now())) lasting.put(id, Work.READ);
-          else if (node.of(Work.WRITE).staysLate(now())) lasting.put(id, Work.WRITE);
-        });
+    nodes.forEach((id, node) -> {
+      if (node.of(Work.READ).staysLate(now())) lasting.put(id, Work.READ);
+      else if (node.of(Work.WRITE).staysLate(now())) lasting.put(id, Work.WRITE);
+    });
     return lasting;
   }
 
@@ -222,14 +221,13 @@ public final class Lateness {
   private Verdict judge(Work work, long now) {
     long limit = Math.max(MIN_LIMIT_NANOS, FACTOR * medianDelayNanos(work, now));
     List<NodeId> late = new ArrayList<>();
-    nodes.forEach(
-        (id, node) -> {
-          node.of(work).judge(limit + node.distanceNanos(), now);
-          if (node.of(work).isLate(now)
-              || node.of(Work.READ).isLate(now)
-              || node.of(Work.WRITE).isLate(now)
-              || now < node.avoidedUntil) late.add(id);
-        });
+    nodes.forEach((id, node) -> {
+      node.of(work).judge(limit + node.distanceNanos(), now);
+      if (node.of(work).isLate(now)
+          || node.of(Work.READ).isLate(now)
+          || node.of(Work.WRITE).isLate(now)
+          || now < node.avoidedUntil) late.add(id);
+    });
     return new Verdict(Set.copyOf(late), limit);
   }
 

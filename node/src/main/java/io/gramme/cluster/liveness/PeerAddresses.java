@@ -145,11 +145,10 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
   /** Follows the reports of the cluster. */
   PeerAddresses after(Function<Entry, ClusterReport> reports, long nowMillis) {
     Map<NodeId, Entry> changed = new HashMap<>();
-    byId.forEach(
-        (id, entry) -> {
-          Entry next = entry.after(reports.apply(entry), nowMillis);
-          if (next != entry) changed.put(id, next);
-        });
+    byId.forEach((id, entry) -> {
+      Entry next = entry.after(reports.apply(entry), nowMillis);
+      if (next != entry) changed.put(id, next);
+    });
     if (changed.isEmpty()) return this;
     Map<NodeId, Entry> all = new HashMap<>(byId);
     all.putAll(changed);

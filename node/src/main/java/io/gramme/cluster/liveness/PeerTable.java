@@ -148,13 +148,12 @@ record PeerTable(
   List<String> newRefusals(PeerTable later) {
     boolean hasSameRing = endpoints.identity().equals(later.endpoints.identity());
     List<String> reasons = new ArrayList<>();
-    later.lastAnswers.forEach(
-        (id, answer) -> {
-          Optional<ProbeAnswer> before = Optional.ofNullable(lastAnswers.get(id));
-          if (hasSameRing && before.filter(answer::equals).isPresent()) return;
-          Optional<String> reason = later.refusal(answer);
-          if (!reason.equals(before.flatMap(this::refusal))) reason.ifPresent(reasons::add);
-        });
+    later.lastAnswers.forEach((id, answer) -> {
+      Optional<ProbeAnswer> before = Optional.ofNullable(lastAnswers.get(id));
+      if (hasSameRing && before.filter(answer::equals).isPresent()) return;
+      Optional<String> reason = later.refusal(answer);
+      if (!reason.equals(before.flatMap(this::refusal))) reason.ifPresent(reasons::add);
+    });
     return reasons;
   }
 
@@ -167,14 +166,13 @@ record PeerTable(
 
   /** The peers that are reachable from this node, and their addresses. */
   Peers peers(Function<PeerAddresses.Entry, ClusterReport> reports, long nowMillis) {
-    return addresses.peers(
-        (id, entry) ->
-            new Peers.Peer(
-                id,
-                entry.address(),
-                entry.isReachable(reports.apply(entry), nowMillis),
-                false,
-                entry.paths()));
+    return addresses.peers((id, entry) ->
+        new Peers.Peer(
+            id,
+            entry.address(),
+            entry.isReachable(reports.apply(entry), nowMillis),
+            false,
+            entry.paths()));
   }
 
   /**
@@ -227,12 +225,11 @@ record PeerTable(
     long repeatMillis = Math.max(MIN_REPEAT_MILLIS, REPEAT_MILLIS_PER_MEMBER * all.size());
     List<NodeId> uncertain =
         all.keySet().stream()
-            .filter(
-                id -> {
-                  PeerAddresses.Entry known = addresses.byId().get(id);
-                  return known == null
-                      || known.isUncertain(reports.apply(known), nowMillis, repeatMillis);
-                })
+            .filter(id -> {
+              PeerAddresses.Entry known = addresses.byId().get(id);
+              return known == null
+                  || known.isUncertain(reports.apply(known), nowMillis, repeatMillis);
+            })
             .toList();
     Set<NodeId> chosen = inTurn(List.copyOf(all.keySet()), turn);
     chosen.addAll(inTurn(uncertain, turn));
@@ -253,13 +250,12 @@ record PeerTable(
     Map<NodeId, String> others = new TreeMap<>(nodes);
     addresses
         .byId()
-        .forEach(
-            (id, entry) -> {
-              if (entry.hasAnswered()
-                  && lastAnswers.containsKey(id)
-                  && lastAnswers.get(id).clusterId().equals(clusterId)
-                  && reports.apply(entry) == ClusterReport.ANSWERS) others.remove(id);
-            });
+        .forEach((id, entry) -> {
+          if (entry.hasAnswered()
+              && lastAnswers.containsKey(id)
+              && lastAnswers.get(id).clusterId().equals(clusterId)
+              && reports.apply(entry) == ClusterReport.ANSWERS) others.remove(id);
+        });
     return others;
   }
 

@@ -33,11 +33,10 @@ record Prober(NodeId self, PeerProbe probe) {
     List<CompletableFuture<Optional<Probed>>> probes = new ArrayList<>();
     nodes.forEach((node, http) -> probes.add(one(node, http, ring)));
     return CompletableFuture.allOf(probes.toArray(CompletableFuture[]::new))
-        .handle(
-            (done, failure) ->
-                probes.stream()
-                    .filter(each -> !each.isCompletedExceptionally())
-                    .flatMap(each -> each.join().stream())
-                    .toList());
+        .handle((done, failure) ->
+            probes.stream()
+                .filter(each -> !each.isCompletedExceptionally())
+                .flatMap(each -> each.join().stream())
+                .toList());
   }
 }

@@ -42,11 +42,10 @@ final class Quarantines {
   Optional<ProbeAnswer> running(Collection<ProbeAnswer> answers, Members members) {
     return answers.stream()
         .filter(answer -> beforeProbes.containsKey(answer.address()))
-        .filter(
-            answer ->
-                members.contains(
-                    new NodeStart(answer.id(), answer.startCount()),
-                    beforeProbes.get(answer.address())))
+        .filter(answer ->
+            members.contains(
+                new NodeStart(answer.id(), answer.startCount()),
+                beforeProbes.get(answer.address())))
         .findAny();
   }
 }

@@ -18,10 +18,9 @@ public record RepeatingProbe(PeerProbe single, RunningClock clock) implements Pe
     long stalledBefore = clock.stalledNanos();
     return single
         .probe(hostAndPort, asker, isPeer)
-        .thenCompose(
-            answer ->
-                answer.isEmpty() && clock.stalledNanos() > stalledBefore
-                    ? single.probe(hostAndPort, asker, isPeer)
-                    : CompletableFuture.completedFuture(answer));
+        .thenCompose(answer ->
+            answer.isEmpty() && clock.stalledNanos() > stalledBefore
+                ? single.probe(hostAndPort, asker, isPeer)
+                : CompletableFuture.completedFuture(answer));
   }
 }

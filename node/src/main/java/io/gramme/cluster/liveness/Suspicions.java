@@ -33,11 +33,8 @@ public final class Suspicions {
     sinceMillis.keySet().removeIf(id -> peers.peer(id).isEmpty() || peers.isReachable(id));
     ended.retainAll(sinceMillis.keySet());
     Map<NodeId, Peer> marked = new HashMap<>(peers.byId());
-    marked.replaceAll(
-        (id, peer) ->
-            peer.isReachable()
-                ? peer
-                : peer.suspected(isNew(id, nowMillis) && !ended.contains(id)));
+    marked.replaceAll((id, peer) ->
+        peer.isReachable() ? peer : peer.suspected(isNew(id, nowMillis) && !ended.contains(id)));
     return new Peers(marked);
   }
 

@@ -200,11 +200,10 @@ public record AddressBook(SortedMap<NodeId, NodeAddress> entries) {
   /** Writes all entries. */
   public void writeTo(ByteWriter out) {
     out.writeVarLong(entries.size());
-    entries.forEach(
-        (id, address) -> {
-          out.writeNode(id).writeVarLong(address.startCount());
-          out.writeText(address.directoryId()).writeText(address.http());
-        });
+    entries.forEach((id, address) -> {
+      out.writeNode(id).writeVarLong(address.startCount());
+      out.writeText(address.directoryId()).writeText(address.http());
+    });
   }
 
   /**

@@ -105,14 +105,13 @@ final class MemberSearch extends AbstractBehavior<MemberSearch.Command> {
         message
             .node()
             .filter(node -> !node.id().equals(dependencies.self().id()) && !isKnown(seed, node));
-    other.ifPresent(
-        node ->
-            getContext()
-                .pipeToSelf(
-                    dependencies.client().ringSnapshot(seed),
-                    (snapshot, failure) ->
-                        new SnapshotReceived(
-                            seed, node, failure == null ? snapshot : Optional.empty())));
+    other.ifPresent(node ->
+        getContext()
+            .pipeToSelf(
+                dependencies.client().ringSnapshot(seed),
+                (snapshot, failure) ->
+                    new SnapshotReceived(
+                        seed, node, failure == null ? snapshot : Optional.empty())));
     return this;
   }
 
@@ -131,9 +130,8 @@ final class MemberSearch extends AbstractBehavior<MemberSearch.Command> {
                 outcome -> new KeeperAnswered(message.seed(), message.node(), outcome));
     message
         .snapshot()
-        .ifPresent(
-            snapshot ->
-                dependencies.keeper().tell(new MeetMember(message.node(), snapshot, replies)));
+        .ifPresent(snapshot ->
+            dependencies.keeper().tell(new MeetMember(message.node(), snapshot, replies)));
     return this;
   }
 

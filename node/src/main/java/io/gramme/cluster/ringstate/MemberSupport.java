@@ -97,11 +97,10 @@ public record MemberSupport(SortedMap<NodeId, Entry> entries) {
 
   /** The entries that would change {@code known}. */
   MemberSupport beyond(MemberSupport known) {
-    return only(
-        node -> {
-          Entry before = known.entries.get(node);
-          return before == null || !before.merge(entries.get(node)).equals(before);
-        });
+    return only(node -> {
+      Entry before = known.entries.get(node);
+      return before == null || !before.merge(entries.get(node)).equals(before);
+    });
   }
 
   /** The nodes that lacked a feature at their last start, or have no entry. */
@@ -116,11 +115,10 @@ public record MemberSupport(SortedMap<NodeId, Entry> entries) {
   long digest() {
     if (entries.isEmpty()) return 0;
     Hasher hasher = Hashing.farmHashFingerprint64().newHasher();
-    entries.forEach(
-        (node, entry) ->
-            hasher
-                .putString(node + " " + String.join(" ", entry.features()), StandardCharsets.UTF_8)
-                .putLong(entry.startCount()));
+    entries.forEach((node, entry) ->
+        hasher
+            .putString(node + " " + String.join(" ", entry.features()), StandardCharsets.UTF_8)
+            .putLong(entry.startCount()));
     return hasher.hash().asLong();
   }
 }

@@ -99,24 +99,23 @@ final class RingJournal {
     whenNotStored = ifNotStored;
     return effects
         .persist(EncodedRingDelta.of(delta))
-        .thenRun(
-            now -> {
-              whenNotStored = IGNORED;
-              rememberStarts(state.addresses(), delta.addresses());
-              // A node that joins again with a new directory has lost nothing.
-              now.ring().ifPresent(ring -> earlierStarts.keySet().retainAll(ring.participants()));
-              for (var superseded : now.supersededSince(state)) {
-                context
-                    .getLog()
-                    .warn(
-                        "Ring change superseded: {} committed epoch {}, but a concurrent change applies"
-                            + " instead. Check the members, and repeat the change if it is missing.",
-                        superseded.author(),
-                        superseded.epoch());
-              }
-              publish(now);
-              then.accept(now);
-            });
+        .thenRun(now -> {
+          whenNotStored = IGNORED;
+          rememberStarts(state.addresses(), delta.addresses());
+          // A node that joins again with a new directory has lost nothing.
+          now.ring().ifPresent(ring -> earlierStarts.keySet().retainAll(ring.participants()));
+          for (var superseded : now.supersededSince(state)) {
+            context
+                .getLog()
+                .warn(
+                    "Ring change superseded: {} committed epoch {}, but a concurrent change applies"
+                        + " instead. Check the members, and repeat the change if it is missing.",
+                    superseded.author(),
+                    superseded.epoch());
+          }
+          publish(now);
+          then.accept(now);
+        });
   }
 
   private void rememberStarts(AddressBook before, AddressBook changed) {

@@ -139,10 +139,9 @@ public final class RingKeeper
   private final IdentityChecks identities;
 
   public static Behavior<RingProtocol.Command> create(Dependencies dependencies) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.supervise(new RingKeeper(context, dependencies))
-                .onFailure(EventRejectedException.class, SupervisorStrategy.restart()));
+    return Behaviors.setup(context ->
+        Behaviors.supervise(new RingKeeper(context, dependencies))
+            .onFailure(EventRejectedException.class, SupervisorStrategy.restart()));
   }
 
   private RingKeeper(ActorContext<RingProtocol.Command> context, Dependencies dependencies) {

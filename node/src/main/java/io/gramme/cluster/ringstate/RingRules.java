@@ -333,10 +333,9 @@ record RingRules(NodeDescriptor self) {
   boolean missesMembers(RingState state, Peers peers) {
     return state
         .ring()
-        .filter(
-            ring ->
-                ring.participants().stream()
-                    .anyMatch(node -> !node.equals(self.id()) && !peers.isReachable(node)))
+        .filter(ring ->
+            ring.participants().stream()
+                .anyMatch(node -> !node.equals(self.id()) && !peers.isReachable(node)))
         .isPresent();
   }
 

@@ -71,11 +71,10 @@ public record StagedChanges(RingId of, Time cleared, SortedMap<NodeId, Entry> ch
   public boolean removes(NodeId member) {
     return Optional.ofNullable(changes.get(member))
         .map(Entry::change)
-        .filter(
-            it ->
-                it instanceof Change.Leave
-                    || it instanceof Change.Replace
-                    || it instanceof Change.ForceRemove)
+        .filter(it ->
+            it instanceof Change.Leave
+                || it instanceof Change.Replace
+                || it instanceof Change.ForceRemove)
         .isPresent();
   }
 

@@ -95,13 +95,11 @@ final class CertificateFolder implements CertificateSource {
     return certificate
         .objection()
         .map(reason -> reason + ", so nodes and clients reject it. Check the clock, or " + repair)
-        .or(
-            () ->
-                lackOf(advertised, certificate)
-                    .map(
-                        lack ->
-                            "%s, so clients and backup --all reject it there. Create one with that name, and %s"
-                                .formatted(lack, repair)))
+        .or(() ->
+            lackOf(advertised, certificate)
+                .map(lack ->
+                    "%s, so clients and backup --all reject it there. Create one with that name, and %s"
+                        .formatted(lack, repair)))
         .map(fault -> paths.certificate() + " " + fault);
   }
 

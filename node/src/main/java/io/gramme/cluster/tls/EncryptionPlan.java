@@ -42,12 +42,11 @@ record EncryptionPlan(Set<String> started, String last, long startMillis, long r
     return plain.stream()
         .filter(peer -> !started.contains(peer))
         .findFirst()
-        .map(
-            peer -> {
-              Set<String> more = new HashSet<>(started);
-              more.add(peer);
-              return new EncryptionPlan(more, peer, nowMillis, nowMillis);
-            })
+        .map(peer -> {
+          Set<String> more = new HashSet<>(started);
+          more.add(peer);
+          return new EncryptionPlan(more, peer, nowMillis, nowMillis);
+        })
         .orElse(this);
   }
 }

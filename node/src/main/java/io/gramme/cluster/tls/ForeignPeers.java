@@ -83,9 +83,8 @@ final class ForeignPeers {
     return recent(isMember)
         .filter(it -> !hasPeerOfSameCa)
         .max(Comparator.comparingLong(Mismatch::atNanos))
-        .map(
-            it ->
-                "%s is of another CA than the peers of this node: %s. Give all nodes files of the same CA; a restart is not necessary"
-                    .formatted(paths.certificate(), it.reason()));
+        .map(it ->
+            "%s is of another CA than the peers of this node: %s. Give all nodes files of the same CA; a restart is not necessary"
+                .formatted(paths.certificate(), it.reason()));
   }
 }

@@ -57,13 +57,12 @@ record NodeCertificate(
       String name =
           CertificateKind.uriIn(leaf)
               .filter(uri -> CertificateKind.NODE.nameIn(uri).isPresent())
-              .orElseThrow(
-                  () ->
-                      files.refused(
-                          files.paths().certificate(),
-                          "names no node; it needs one URI "
-                              + CertificateKind.NODE.uri("ID")
-                              + " as subject alternative name"));
+              .orElseThrow(() ->
+                  files.refused(
+                      files.paths().certificate(),
+                      "names no node; it needs one URI "
+                          + CertificateKind.NODE.uri("ID")
+                          + " as subject alternative name"));
       requireUsages(files, leaf);
       X509Certificate root = root(files, chain, authorities);
       ForeignPeers foreign = new ForeignPeers(files.paths(), chain);

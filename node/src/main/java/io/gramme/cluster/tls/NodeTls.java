@@ -278,13 +278,12 @@ public final class NodeTls implements AutoCloseable {
     if (peer.filter(it -> it.value().equals(self.id())).isEmpty()) return;
     self.tls()
         .flatMap(TlsReport::of)
-        .ifPresent(
-            report -> {
-              if (!membership.isAccepted(peer.get()) || membership.isOfAnotherRing(self)) return;
-              reports.put(peer.get(), new Received(report, System.nanoTime()));
-              adopt(report.level());
-              report.keys().ifPresent(this::follow);
-            });
+        .ifPresent(report -> {
+          if (!membership.isAccepted(peer.get()) || membership.isOfAnotherRing(self)) return;
+          reports.put(peer.get(), new Received(report, System.nanoTime()));
+          adopt(report.level());
+          report.keys().ifPresent(this::follow);
+        });
   }
 
   private void follow(TlsStatus.Keys ofPeer) {

@@ -62,10 +62,9 @@ final class OpenConnections {
    * The certificates have changed. The connections to peers use the previous ones until renewed.
    */
   synchronized void outdate() {
-    engines.forEach(
-        (engine, use) -> {
-          if (!use.peer.isEmpty() && engine.isEncrypted()) engine.outdate();
-        });
+    engines.forEach((engine, use) -> {
+      if (!use.peer.isEmpty() && engine.isEncrypted()) engine.outdate();
+    });
   }
 
   /**
@@ -86,22 +85,20 @@ final class OpenConnections {
    * @param objection the reason against the peer of a session; empty if there is none
    */
   synchronized void check(Function<SSLSession, Optional<String>> objection) {
-    engines.forEach(
-        (engine, use) -> {
-          use.check(engine.calls());
-          if (engine.hasVerifiedPeer() && !engine.isRefused() && !engine.isOutdated())
-            objection.apply(engine.getSession()).ifPresent(engine::refuse);
-        });
+    engines.forEach((engine, use) -> {
+      use.check(engine.calls());
+      if (engine.hasVerifiedPeer() && !engine.isRefused() && !engine.isOutdated())
+        objection.apply(engine.getSession()).ifPresent(engine::refuse);
+    });
   }
 
   /** The peers to which this node sends plain bytes. */
   synchronized SortedSet<String> plainPeers() {
     SortedSet<String> plain = new TreeSet<>();
     outgoing()
-        .forEach(
-            (peer, used) -> {
-              if (used.stream().anyMatch(engine -> !engine.isEncrypted())) plain.add(peer);
-            });
+        .forEach((peer, used) -> {
+          if (used.stream().anyMatch(engine -> !engine.isEncrypted())) plain.add(peer);
+        });
     return plain;
   }
 
@@ -109,21 +106,19 @@ final class OpenConnections {
   synchronized Set<String> encryptedPeers() {
     Set<String> encrypted = new HashSet<>();
     outgoing()
-        .forEach(
-            (peer, used) -> {
-              if (used.stream().allMatch(it -> it.isEncrypted() && !it.isOutdated()))
-                encrypted.add(peer);
-            });
+        .forEach((peer, used) -> {
+          if (used.stream().allMatch(it -> it.isEncrypted() && !it.isOutdated()))
+            encrypted.add(peer);
+        });
     return encrypted;
   }
 
   private Map<String, List<SwitchingEngine>> outgoing() {
     Map<String, List<SwitchingEngine>> byPeer = new HashMap<>();
-    engines.forEach(
-        (engine, use) -> {
-          if (!use.peer.isEmpty() && use.isOpen())
-            byPeer.computeIfAbsent(use.peer, peer -> new ArrayList<>()).add(engine);
-        });
+    engines.forEach((engine, use) -> {
+      if (!use.peer.isEmpty() && use.isOpen())
+        byPeer.computeIfAbsent(use.peer, peer -> new ArrayList<>()).add(engine);
+    });
     return byPeer;
   }
 }

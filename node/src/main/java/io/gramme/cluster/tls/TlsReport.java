@@ -31,16 +31,15 @@ public record TlsReport(
       Instant expiry = Instant.parse(sent.certificate().expires());
       String name = sent.certificate().name();
       return RingLevel.parse(sent.level() + " " + sent.version())
-          .map(
-              level ->
-                  new TlsReport(
-                      level,
-                      name,
-                      expiry,
-                      sent.encryptedPeers(),
-                      sent.peers(),
-                      sent.ringKeys(),
-                      sent.closed().orElse(false)));
+          .map(level ->
+              new TlsReport(
+                  level,
+                  name,
+                  expiry,
+                  sent.encryptedPeers(),
+                  sent.peers(),
+                  sent.ringKeys(),
+                  sent.closed().orElse(false)));
     } catch (DateTimeParseException e) {
       return Optional.empty();
     }

@@ -41,10 +41,9 @@ public record Floors(StateNode tree) {
   /** The floors of a map, by the names of its fields. */
   public static Floors ofMap(SortedMap<Blob, Floors> fields) {
     Builder<Blob, StateNode> below = new Builder<>(fields.size());
-    fields.forEach(
-        (name, field) -> {
-          if (!field.isEmpty()) below.add(name, field.tree);
-        });
+    fields.forEach((name, field) -> {
+      if (!field.isEmpty()) below.add(name, field.tree);
+    });
     return above(below.build());
   }
 
@@ -128,15 +127,14 @@ public record Floors(StateNode tree) {
     if (tree.below().isEmpty()) return this;
     Builder<Blob, StateNode> below = new Builder<>(tree.below().size());
     tree.below()
-        .forEach(
-            (name, child) -> {
-              if (child.exists()) {
-                if (!hasEnded(name, writerId, node)) below.add(name, child);
-                return;
-              }
-              Floors rest = new Floors(child).withoutEnded(writerId, node.child(name));
-              if (!rest.isEmpty()) below.add(name, rest.tree);
-            });
+        .forEach((name, child) -> {
+          if (child.exists()) {
+            if (!hasEnded(name, writerId, node)) below.add(name, child);
+            return;
+          }
+          Floors rest = new Floors(child).withoutEnded(writerId, node.child(name));
+          if (!rest.isEmpty()) below.add(name, rest.tree);
+        });
     return above(below.build());
   }
 
@@ -175,12 +173,9 @@ public record Floors(StateNode tree) {
     long run = in.readVarLong();
     return node.dots().values().stream()
         .map(payload -> ByteReader.of(payload.bytes()))
-        .map(
-            it ->
-                new Total(
-                    new Dot(writerId, it.readVarLong()),
-                    run,
-                    new BigInteger(it.readBlob().bytes())))
+        .map(it ->
+            new Total(
+                new Dot(writerId, it.readVarLong()), run, new BigInteger(it.readBlob().bytes())))
         .reduce(Floors::later)
         .orElseThrow();
   }

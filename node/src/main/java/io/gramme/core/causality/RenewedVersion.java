@@ -71,9 +71,8 @@ public final class RenewedVersion {
     Optional<RequestEntry.Request> request = requestEntryOf(renewal).map(RequestEntry::request);
     return requestEntryOf(copy)
         .filter(entry -> request.equals(Optional.of(entry.request())))
-        .flatMap(
-            entry ->
-                derived(copy, new Dot(writerIdOf(entry.dot()), expiryMillis), renewal.payload()));
+        .flatMap(entry ->
+            derived(copy, new Dot(writerIdOf(entry.dot()), expiryMillis), renewal.payload()));
   }
 
   private static boolean isRenewal(Version version) {

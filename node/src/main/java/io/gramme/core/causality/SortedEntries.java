@@ -122,10 +122,9 @@ public record SortedEntries<K extends Comparable<K>, V>(List<K> keys, List<V> va
 
   private SortedEntries<K, V> filtered(Predicate<K> isKept) {
     Builder<K, V> kept = new Builder<>(size());
-    forEach(
-        (key, value) -> {
-          if (isKept.test(key)) kept.add(key, value);
-        });
+    forEach((key, value) -> {
+      if (isKept.test(key)) kept.add(key, value);
+    });
     return kept.build();
   }
 

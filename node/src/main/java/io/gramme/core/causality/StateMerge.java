@@ -45,20 +45,17 @@ record StateMerge(VersionVector seenByOne, VersionVector seenByTwo, VersionVecto
   private static SortedEntries<Dot, Blob> current(
       StateNode node, StateNode other, VersionVector seenByOther, VersionVector removed) {
     return node.dots()
-        .only(
-            dot ->
-                (other.dots().containsKey(dot) || !seenByOther.covers(dot))
-                    && !removed.covers(dot));
+        .only(dot ->
+            (other.dots().containsKey(dot) || !seenByOther.covers(dot)) && !removed.covers(dot));
   }
 
   /** Only a register whose time was raised has two payloads of one dot. The greater one wins. */
   private static SortedEntries<Dot, Blob> union(
       SortedEntries<Dot, Blob> one, SortedEntries<Dot, Blob> two) {
     return one.with(
-        two.only(
-            dot -> {
-              Blob payload = two.getOrDefault(dot, Blob.EMPTY);
-              return payload.compareTo(one.getOrDefault(dot, payload)) >= 0;
-            }));
+        two.only(dot -> {
+          Blob payload = two.getOrDefault(dot, Blob.EMPTY);
+          return payload.compareTo(one.getOrDefault(dot, payload)) >= 0;
+        }));
   }
 }

@@ -62,11 +62,10 @@ public record StateNode(
 
   void writeTo(ByteWriter out, WriterTable writers) {
     out.writeVarLong((long) dots.size() << 2 | (pending.isEmpty() ? 0 : 2) | (hasBelow() ? 1 : 0));
-    dots.forEach(
-        (dot, payload) ->
-            out.writeVarLong(writers.indexOf(dot.writerId()))
-                .writeVarLong(dot.counter())
-                .writeBlob(payload));
+    dots.forEach((dot, payload) ->
+        out.writeVarLong(writers.indexOf(dot.writerId()))
+            .writeVarLong(dot.counter())
+            .writeBlob(payload));
     if (!pending.isEmpty()) {
       out.writeVarLong(pending.size());
       for (Entry entry : pending.entries())

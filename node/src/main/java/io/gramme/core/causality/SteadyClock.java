@@ -257,10 +257,9 @@ public final class SteadyClock implements NodeTime {
     long slept = all.isPresent() && sleep.isPresent() ? all.getAsLong() - sleep.getAsLong() : 0;
     sleep = all;
     ClockState after =
-        state.updateAndGet(
-            known ->
-                (slept > ClockState.MAX_STEP ? known.slept(slept) : known)
-                    .check(now.offset(), now.up(), votes(), jumpTimeoutMillis));
+        state.updateAndGet(known ->
+            (slept > ClockState.MAX_STEP ? known.slept(slept) : known)
+                .check(now.offset(), now.up(), votes(), jumpTimeoutMillis));
     // The next process trusts the stored time.
     if (!isDisputed() && (otherMembers.isPresent() || after.support() != Support.NEW)) {
       all.ifPresent(asleep -> store(after.offset() - asleep));

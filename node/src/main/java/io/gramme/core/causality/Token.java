@@ -85,10 +85,9 @@ public record Token(VersionVector dots, List<NodeId> sources) {
     List<Entry> missing =
         dots.entries().stream()
             .filter(entry -> !(hasWinner && losesTo(entry, result)))
-            .filter(
-                entry ->
-                    seen.counterOf(entry.writerId()) < entry.counter()
-                        || hasWinner && entry.writerId() == Proposals.WRITER_ID)
+            .filter(entry ->
+                seen.counterOf(entry.writerId()) < entry.counter()
+                    || hasWinner && entry.writerId() == Proposals.WRITER_ID)
             .toList();
     return new Token(new VersionVector(missing), sources);
   }

@@ -54,9 +54,8 @@ record Twins(Map<Dot, Set<Dot>> copies) {
             .anyMatch(SketchPart::isOfFormat6);
     VersionVector surplus = hasOwnDots ? all.floors().deleted() : seen;
     List<Version> current = new ArrayList<>(versions);
-    current.removeIf(
-        it ->
-            versions.stream().anyMatch(other -> twins.isBehind(it.seen(), other.seen(), surplus)));
+    current.removeIf(it ->
+        versions.stream().anyMatch(other -> twins.isBehind(it.seen(), other.seen(), surplus)));
     if (current.isEmpty() || current.size() == versions.size()) return all;
     return new State(seen, merged(current).root(), all.floors());
   }
@@ -152,11 +151,10 @@ record Twins(Map<Dot, Set<Dot>> copies) {
         twin -> seen.covers(twin) ? !node.dots().containsKey(twin) : pending.covers(twin);
     Builder<Blob, StateNode> below = new Builder<>(node.below().size());
     node.below()
-        .forEach(
-            (name, child) -> {
-              StateNode rest = withoutRemoved(child, seen, pending);
-              if (!rest.isEmpty()) below.add(name, rest);
-            });
+        .forEach((name, child) -> {
+          StateNode rest = withoutRemoved(child, seen, pending);
+          if (!rest.isEmpty()) below.add(name, rest);
+        });
     SortedEntries<Blob, StateNode> children = below.build();
     SortedEntries<Dot, Blob> dots =
         node.dots()

@@ -59,22 +59,20 @@ public sealed interface DataValue {
   private static List<Blob> elements(StateNode set) {
     List<Blob> elements = new ArrayList<>(set.below().size());
     set.below()
-        .forEach(
-            (element, node) -> {
-              if (node.exists()) elements.add(element);
-            });
+        .forEach((element, node) -> {
+          if (node.exists()) elements.add(element);
+        });
     return elements;
   }
 
   private static SortedMap<Field, DataValue> fields(StateNode map, Floors floors) {
     SortedMap<Field, DataValue> fields = new TreeMap<>();
     map.below()
-        .forEach(
-            (name, node) -> {
-              if (node.exists())
-                Field.parse(name)
-                    .ifPresent(field -> fields.put(field, of(field.type(), node, floors.of(name))));
-            });
+        .forEach((name, node) -> {
+          if (node.exists())
+            Field.parse(name)
+                .ifPresent(field -> fields.put(field, of(field.type(), node, floors.of(name))));
+        });
     return fields;
   }
 }

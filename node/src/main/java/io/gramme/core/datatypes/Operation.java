@@ -166,10 +166,9 @@ public sealed interface Operation {
     public StateEdit toEdit(VersionVector seen) {
       SortedMap<Blob, StateEdit> fields = new TreeMap<>();
       for (Field field : removed) fields.put(field.text(), StateEdit.remove(seen));
-      updated.forEach(
-          (field, operation) ->
-              fields.merge(
-                  field.text(), operation.toEdit(seen), (remove, update) -> update.removing(seen)));
+      updated.forEach((field, operation) ->
+          fields.merge(
+              field.text(), operation.toEdit(seen), (remove, update) -> update.removing(seen)));
       return StateEdit.below(SortedEntries.copyOf(fields)).carrying(reset.floors());
     }
 

@@ -158,17 +158,16 @@ public record Reset(Siblings read, Floors floors) {
       counter
           .child(StateNode.CONTENT)
           .dots()
-          .forEach(
-              (dot, payload) -> {
-                // The total of an import never continues.
-                if (dot.isImported()) {
-                  hasChanged |= isNamed && !context.covers(dot);
-                  return;
-                }
-                Total total = Total.of(dot, payload);
-                if (context.covers(dot)) read.add(total);
-                else hasChanged |= isNamed || hasReadBeginOf(total);
-              });
+          .forEach((dot, payload) -> {
+            // The total of an import never continues.
+            if (dot.isImported()) {
+              hasChanged |= isNamed && !context.covers(dot);
+              return;
+            }
+            Total total = Total.of(dot, payload);
+            if (context.covers(dot)) read.add(total);
+            else hasChanged |= isNamed || hasReadBeginOf(total);
+          });
       return Floors.ofCounter(read);
     }
 

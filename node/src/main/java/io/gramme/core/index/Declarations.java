@@ -64,10 +64,9 @@ public record Declarations(Map<Declarations.Owner, FieldIndexes> byOwner) {
   /** The types and buckets whose own declarations differ. */
   public SortedSet<Owner> differingFrom(Declarations other) {
     SortedSet<Owner> owners = new TreeSet<>();
-    byOwner.forEach(
-        (owner, indexes) -> {
-          if (!Objects.equals(indexes, other.byOwner.get(owner))) owners.add(owner);
-        });
+    byOwner.forEach((owner, indexes) -> {
+      if (!Objects.equals(indexes, other.byOwner.get(owner))) owners.add(owner);
+    });
     for (Owner owner : other.byOwner.keySet()) if (!byOwner.containsKey(owner)) owners.add(owner);
     return owners;
   }

@@ -43,9 +43,8 @@ public record FieldIndexes(SortedMap<IndexName, JsonPointer> fields) {
     if (flawIn(property).isPresent()) return NONE;
     SortedMap<IndexName, JsonPointer> fields = new TreeMap<>();
     ((Map<?, ?>) property)
-        .forEach(
-            (name, field) ->
-                fields.put(IndexName.of((String) name), JsonPointer.compile((String) field)));
+        .forEach((name, field) ->
+            fields.put(IndexName.of((String) name), JsonPointer.compile((String) field)));
     return new FieldIndexes(fields);
   }
 
@@ -98,10 +97,9 @@ public record FieldIndexes(SortedMap<IndexName, JsonPointer> fields) {
     terms.forEach(value, any -> {});
     return terms.excess().entrySet().stream()
         .findFirst()
-        .map(
-            it ->
-                "the value exceeds a limit of the declared index %s: %s"
-                    .formatted(new Excerpt(it.getKey().bytes().text()), it.getValue().text()));
+        .map(it ->
+            "the value exceeds a limit of the declared index %s: %s"
+                .formatted(new Excerpt(it.getKey().bytes().text()), it.getValue().text()));
   }
 
   /** The declarations as the value of their property. */

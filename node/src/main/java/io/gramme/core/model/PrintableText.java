@@ -16,11 +16,10 @@ public final class PrintableText {
     if (text.codePoints().allMatch(PrintableText::isPrintable)) return text;
     StringBuilder printable = new StringBuilder(text.length() + 16);
     text.codePoints()
-        .forEach(
-            point -> {
-              if (isPrintable(point)) printable.appendCodePoint(point);
-              else printable.append(escaped(point));
-            });
+        .forEach(point -> {
+          if (isPrintable(point)) printable.appendCodePoint(point);
+          else printable.append(escaped(point));
+        });
     return printable.toString();
   }
 

@@ -71,11 +71,10 @@ public sealed interface JsonDocument {
         new LinkedHashMap<>(this instanceof Members own ? own.byName() : Map.of());
     changes
         .byName()
-        .forEach(
-            (name, change) -> {
-              if (change.equals(Literal.NULL)) result.remove(name);
-              else result.put(name, result.getOrDefault(name, Literal.NULL).patched(change));
-            });
+        .forEach((name, change) -> {
+          if (change.equals(Literal.NULL)) result.remove(name);
+          else result.put(name, result.getOrDefault(name, Literal.NULL).patched(change));
+        });
     return new Members(result);
   }
 

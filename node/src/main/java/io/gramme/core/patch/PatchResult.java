@@ -48,10 +48,9 @@ public record PatchResult(Status status, Optional<Value> value) {
 
   Blob encoded() {
     return Blob.wrap(
-        ByteWriter.bytesOf(
-            out -> {
-              out.writeEnum(status);
-              value.ifPresent(it -> Version.writePayload(it, out));
-            }));
+        ByteWriter.bytesOf(out -> {
+          out.writeEnum(status);
+          value.ifPresent(it -> Version.writePayload(it, out));
+        }));
   }
 }

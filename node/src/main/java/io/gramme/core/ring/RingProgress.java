@@ -28,13 +28,12 @@ public record RingProgress(
   /** Rejects invalid partition numbers and drops partitions without progress. */
   public RingProgress {
     SortedMap<Integer, SortedMap<NodeId, TransferProgress>> copy = new TreeMap<>();
-    byPartition.forEach(
-        (partition, set) -> {
-          if (partition < 0 || partition >= Partitions.MAX_COUNT)
-            throw new IllegalArgumentException("progress for invalid partition " + partition);
-          if (!set.isEmpty())
-            copy.put(partition, Collections.unmodifiableSortedMap(new TreeMap<>(set)));
-        });
+    byPartition.forEach((partition, set) -> {
+      if (partition < 0 || partition >= Partitions.MAX_COUNT)
+        throw new IllegalArgumentException("progress for invalid partition " + partition);
+      if (!set.isEmpty())
+        copy.put(partition, Collections.unmodifiableSortedMap(new TreeMap<>(set)));
+    });
     byPartition = Collections.unmodifiableSortedMap(copy);
   }
 
@@ -73,10 +72,9 @@ public record RingProgress(
   public boolean includes(RingProgress other) {
     return of.equals(other.of)
         && other.byPartition.entrySet().stream()
-            .allMatch(
-                partition ->
-                    partition.getValue().entrySet().stream()
-                        .allMatch(set -> has(partition.getKey(), set.getKey(), set.getValue())));
+            .allMatch(partition ->
+                partition.getValue().entrySet().stream()
+                    .allMatch(set -> has(partition.getKey(), set.getKey(), set.getValue())));
   }
 
   /** Whether a node has reached this step or a later one. */
@@ -101,11 +99,10 @@ public record RingProgress(
   /** Writes the format number, the version and the sorted progress. */
   public void writeTo(ByteWriter out) {
     out.writeByte(FORMAT).writeRaw(of.bytes()).writeVarLong(byPartition.size());
-    byPartition.forEach(
-        (partition, set) -> {
-          out.writeVarLong(partition).writeVarLong(set.size());
-          set.forEach((node, reached) -> out.writeNode(node).writeEnum(reached));
-        });
+    byPartition.forEach((partition, set) -> {
+      out.writeVarLong(partition).writeVarLong(set.size());
+      set.forEach((node, reached) -> out.writeNode(node).writeEnum(reached));
+    });
   }
 
   /**

@@ -49,9 +49,8 @@ public final class Backlogs {
   public Map<Work, Long> seconds() {
     Map<Work, Long> seconds = new EnumMap<>(Work.class);
     long now = nanos.getAsLong();
-    behindSinceNanos.forEach(
-        (part, since) ->
-            seconds.merge(part.work(), TimeUnit.NANOSECONDS.toSeconds(now - since), Math::max));
+    behindSinceNanos.forEach((part, since) ->
+        seconds.merge(part.work(), TimeUnit.NANOSECONDS.toSeconds(now - since), Math::max));
     return seconds;
   }
 }

@@ -26,12 +26,11 @@ public final class ControlMessageSerializer extends SerializerWithStringManifest
     Config config = system.settings().config().getConfig("gramme.wire.manifests");
     config
         .root()
-        .forEach(
-            (manifest, type) -> {
-              String name = (String) type.unwrapped();
-              classes.put(manifest, name);
-              manifests.put(name, manifest);
-            });
+        .forEach((manifest, type) -> {
+          String name = (String) type.unwrapped();
+          classes.put(manifest, name);
+          manifests.put(name, manifest);
+        });
   }
 
   /** The identifier of Pekko's serializer, which version 0.6.0 writes and reads. */

@@ -122,13 +122,11 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
   /** Of any type, since {@link HintProtocol.RepairRange} is another package's message. */
   public static Behavior<Object> create(Dependencies dependencies) {
     Behavior<Command> behavior =
-        Behaviors.setup(
-            context ->
-                Behaviors.withTimers(
-                    timers -> {
-                      timers.startTimerWithFixedDelay(new TickDue(), RunningSessions.TICK);
-                      return new AntiEntropy(context, dependencies);
-                    }));
+        Behaviors.setup(context ->
+            Behaviors.withTimers(timers -> {
+              timers.startTimerWithFixedDelay(new TickDue(), RunningSessions.TICK);
+              return new AntiEntropy(context, dependencies);
+            }));
     return Behaviors.transformMessages(
         Object.class,
         behavior,

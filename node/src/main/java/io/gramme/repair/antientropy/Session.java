@@ -38,14 +38,11 @@ final class Session extends AbstractBehavior<Session.Command> {
       ThisNode node,
       Function<NodeId, ActorRef<VnodeProtocol.Command>> vnodes,
       ActorRef<Admission.Command> admission) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  Host host =
-                      new ActorHost<>(context, timers, CallbackDue::new, node, vnodes, admission);
-                  return new Session(context, new SessionRunner(host, request)).start();
-                }));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> {
+          Host host = new ActorHost<>(context, timers, CallbackDue::new, node, vnodes, admission);
+          return new Session(context, new SessionRunner(host, request)).start();
+        }));
   }
 
   private Session(ActorContext<Command> context, SessionRunner runner) {

@@ -378,10 +378,9 @@ public sealed interface SessionRound {
     List<SessionEffect> repeated = new ArrayList<>();
     questions
         .open()
-        .forEach(
-            (number, entry) -> {
-              if (entry.isDue()) repeated.add(new Ask(number, entry.side(), entry.question()));
-            });
+        .forEach((number, entry) -> {
+          if (entry.isDue()) repeated.add(new Ask(number, entry.side(), entry.question()));
+        });
     return repeated;
   }
 }

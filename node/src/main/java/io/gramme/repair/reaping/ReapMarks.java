@@ -69,9 +69,8 @@ public final class ReapMarks extends AbstractBehavior<ReapMarks.Command> {
     // A higher mark would hide that the data is outdated.
     if (!disk.isCompared()) return this;
     disk.store(new ReapMark(message.stored(), message.agreed()))
-        .map(
-            it ->
-                new MarkStored(message.request(), self, it.stored(), it.agreed(), disk.ringEpoch()))
+        .map(it ->
+            new MarkStored(message.request(), self, it.stored(), it.agreed(), disk.ringEpoch()))
         .ifPresent(message.replyTo()::tell);
     return this;
   }

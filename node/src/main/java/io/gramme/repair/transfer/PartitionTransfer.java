@@ -73,10 +73,8 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
   private Peers peers;
 
   static Behavior<Command> create(Request request) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new PartitionTransfer(context, request, timers).begin()));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> new PartitionTransfer(context, request, timers).begin()));
   }
 
   private PartitionTransfer(

@@ -58,11 +58,10 @@ final class ActorHintHost<M> implements HintHost<M> {
   @Override
   public <T> ActorRef<T> startReceiver(Consumer<T> receiver) {
     return context.spawnAnonymous(
-        Behaviors.<T>receiveMessage(
-            message -> {
-              receiver.accept(message);
-              return Behaviors.same();
-            }));
+        Behaviors.<T>receiveMessage(message -> {
+          receiver.accept(message);
+          return Behaviors.same();
+        }));
   }
 
   @Override

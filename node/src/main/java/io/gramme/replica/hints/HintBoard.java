@@ -59,11 +59,10 @@ final class HintBoard implements Supplier<HintsView> {
   public HintsView get() {
     Counting before = counting;
     SortedMap<NodeId, Target> targets = new TreeMap<>();
-    usages.forEach(
-        (target, usage) -> {
-          Target now = current(descriptions.getOrDefault(target, Target.NONE), usage);
-          if (!now.equals(Target.NONE)) targets.put(target, now);
-        });
+    usages.forEach((target, usage) -> {
+      Target now = current(descriptions.getOrDefault(target, Target.NONE), usage);
+      if (!now.equals(Target.NONE)) targets.put(target, now);
+    });
     return new HintsView(
         before.isCounted(),
         before.isRunning(),

@@ -123,13 +123,11 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
    */
   public static Behavior<Object> create(Dependencies dependencies) {
     Behavior<Command> behavior =
-        Behaviors.setup(
-            context ->
-                Behaviors.withTimers(
-                    timers -> {
-                      timers.startTimerWithFixedDelay(new TickDue(), TICK);
-                      return create(dependencies, new ActorHintHost<>(context, dependencies));
-                    }));
+        Behaviors.setup(context ->
+            Behaviors.withTimers(timers -> {
+              timers.startTimerWithFixedDelay(new TickDue(), TICK);
+              return create(dependencies, new ActorHintHost<>(context, dependencies));
+            }));
     return Behaviors.transformMessages(
         Object.class,
         behavior,
@@ -330,10 +328,9 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
     Set<NodeId> reachable = new HashSet<>(peers.reachable());
     reachable.add(node.id());
     cluster =
-        ring.map(
-            known ->
-                cluster
-                    .map(it -> it.with(known, reachable))
-                    .orElseGet(() -> new ClusterView(node.id(), known, reachable)));
+        ring.map(known ->
+            cluster
+                .map(it -> it.with(known, reachable))
+                .orElseGet(() -> new ClusterView(node.id(), known, reachable)));
   }
 }

@@ -273,11 +273,10 @@ public record HintRules(
     IntStream partitions =
         isKnown ? IntStream.of(named.getAsInt()) : IntStream.range(0, ring.partitions());
     return partitions
-        .mapToObj(
-            partition ->
-                ring.participants().contains(hint.target())
-                    ? new Range(hint.target(), partition)
-                    : new Range(ring.preferenceList(partition).get(0), partition))
+        .mapToObj(partition ->
+            ring.participants().contains(hint.target())
+                ? new Range(hint.target(), partition)
+                : new Range(ring.preferenceList(partition).get(0), partition))
         .toList();
   }
 

@@ -37,9 +37,8 @@ public record HintsView(
   public HintsView {
     targets = Collections.unmodifiableSortedMap(new TreeMap<>(targets));
     SortedMap<NodeId, SortedSet<Integer>> copy = new TreeMap<>();
-    pendingRepairs.forEach(
-        (target, partitions) ->
-            copy.put(target, Collections.unmodifiableSortedSet(new TreeSet<>(partitions))));
+    pendingRepairs.forEach((target, partitions) ->
+        copy.put(target, Collections.unmodifiableSortedSet(new TreeSet<>(partitions))));
     pendingRepairs = Collections.unmodifiableSortedMap(copy);
   }
 

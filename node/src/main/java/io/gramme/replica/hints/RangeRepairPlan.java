@@ -135,10 +135,9 @@ public record RangeRepairPlan(SortedMap<Range, Repair> repairs, long lastNumber)
   /** The plan after a start, with the repairs that are on disk. */
   public static RangeRepairPlan of(Map<NodeId, ? extends SortedSet<Integer>> stored) {
     SortedMap<Range, Repair> repairs = new TreeMap<>();
-    stored.forEach(
-        (target, partitions) ->
-            partitions.forEach(
-                p -> repairs.put(new Range(target, p), new Repair(Repair.WRITTEN, 0, 0, 0))));
+    stored.forEach((target, partitions) ->
+        partitions.forEach(
+            p -> repairs.put(new Range(target, p), new Repair(Repair.WRITTEN, 0, 0, 0))));
     return new RangeRepairPlan(repairs, 0);
   }
 

@@ -54,11 +54,10 @@ final class ReplyBatches {
     Consumer<Reply> outbox = BatchProtocol.batchingReplies(recipient, parent.getExecutionContext());
     ActorRef<Reply> collector =
         parent.spawnAnonymous(
-            Behaviors.receiveMessage(
-                reply -> {
-                  outbox.accept(reply);
-                  return Behaviors.same();
-                }));
+            Behaviors.receiveMessage(reply -> {
+              outbox.accept(reply);
+              return Behaviors.same();
+            }));
     collectors.put(recipient, collector);
     return collector;
   }

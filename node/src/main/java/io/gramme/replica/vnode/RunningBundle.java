@@ -81,11 +81,10 @@ public final class RunningBundle {
     Map<Integer, List<Command>> byPartition = new LinkedHashMap<>();
     for (Command command : bundle.commands())
       byPartition.computeIfAbsent(command.partition(), any -> new ArrayList<>()).add(command);
-    byPartition.forEach(
-        (partition, commands) -> {
-          for (List<Command> some : Lists.partition(commands, MAX_WAVE))
-            waiting.add(new Part(partition, vnodes.apply(partition), some));
-        });
+    byPartition.forEach((partition, commands) -> {
+      for (List<Command> some : Lists.partition(commands, MAX_WAVE))
+        waiting.add(new Part(partition, vnodes.apply(partition), some));
+    });
   }
 
   /**

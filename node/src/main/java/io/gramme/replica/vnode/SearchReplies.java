@@ -34,9 +34,8 @@ final class SearchReplies extends AbstractBehavior<Object> {
    * @param timeout time after which the sender of the search needs no response
    */
   static Behavior<Reply> create(SearchPartitions search, Duration timeout) {
-    return Behaviors.<Object>setup(
-            context ->
-                Behaviors.withTimers(timers -> new SearchReplies(context, timers, search, timeout)))
+    return Behaviors.<Object>setup(context ->
+            Behaviors.withTimers(timers -> new SearchReplies(context, timers, search, timeout)))
         .narrow();
   }
 

@@ -174,14 +174,13 @@ public final class Vnode extends AbstractBehavior<Command> {
   private <C extends Command>
       org.apache.pekko.japi.function.Function<C, Behavior<Command>> withTrees(
           Function<C, Reply> handler) {
-    return by(
-        command ->
-            responder.ifCurrent(
-                command,
-                () -> {
-                  if (store.loadTrees()) responder.reply(command, () -> handler.apply(command));
-                  else getContext().getSelf().tell(command);
-                }));
+    return by(command ->
+        responder.ifCurrent(
+            command,
+            () -> {
+              if (store.loadTrees()) responder.reply(command, () -> handler.apply(command));
+              else getContext().getSelf().tell(command);
+            }));
   }
 
   private Behavior<Command> onVoteCommand(VoteCommand command) {

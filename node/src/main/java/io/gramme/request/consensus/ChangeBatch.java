@@ -64,11 +64,10 @@ public record ChangeBatch(
     Decision chosenAs(long revision, HybridTime time) {
       return new Decision.OfBatch(
           decisions.stream()
-              .map(
-                  each ->
-                      each instanceof Decision.Changed it
-                          ? new Decision.Changed(it.reply(), revision, time)
-                          : each)
+              .map(each ->
+                  each instanceof Decision.Changed it
+                      ? new Decision.Changed(it.reply(), revision, time)
+                      : each)
               .toList());
     }
   }

@@ -32,11 +32,10 @@ final class ForwardedCoordinator implements ConsensusCoordinator {
   /** The confirmation travels while the request waits for its key and for the promises. */
   @Override
   public void begin() {
-    request.whenEnded(
-        () -> {
-          runner.leaveQueue();
-          node.mailboxes().remove(address.id());
-        });
+    request.whenEnded(() -> {
+      runner.leaveQueue();
+      node.mailboxes().remove(address.id());
+    });
     Address origin = forward.from();
     node.host().send(origin.node(), new ConsensusProtocol.Confirm(address, origin.id()));
     runner.enterQueue();

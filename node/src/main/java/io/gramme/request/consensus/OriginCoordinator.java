@@ -69,11 +69,10 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
 
   @Override
   public void begin() {
-    request.whenEnded(
-        () -> {
-          runner.leaveQueue();
-          address.ifPresent(it -> node.mailboxes().remove(it.id()));
-        });
+    request.whenEnded(() -> {
+      runner.leaveQueue();
+      address.ifPresent(it -> node.mailboxes().remove(it.id()));
+    });
     if (plan.isRead()) runner.read();
     else if (plan.operation() instanceof KeyOperation.Conditional it) beginConditional(it);
     else chooseCoordinator();

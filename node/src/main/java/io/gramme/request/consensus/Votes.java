@@ -105,12 +105,11 @@ public record Votes(ReplicaSet replicas, int required, List<Vote> slots) {
   /** Whether another attempt can succeed. With another ring, it may ask other nodes. */
   boolean isWorthRetry() {
     return has(Denied.RING_CHANGED)
-        || hasMajority(
-            vote ->
-                grants(vote)
-                    || vote == Awaited.REACHABLE
-                    || vote == Awaited.LATE
-                    || vote == Denied.OUTBID);
+        || hasMajority(vote ->
+            grants(vote)
+                || vote == Awaited.REACHABLE
+                || vote == Awaited.LATE
+                || vote == Denied.OUTBID);
   }
 
   boolean hasMajority(Predicate<Vote> counts) {

@@ -90,20 +90,19 @@ final class ImportCoordinator implements Coordinator {
           .computeIfAbsent(records.get(place).partition(), any -> new ArrayList<>())
           .add(place);
     Set<NodeId> reachable = request.reach().reachable();
-    byPartition.forEach(
-        (partition, places) -> {
-          var find =
-              new FindMatching(
-                  request.numberOf(records.size() + partitions.size()),
-                  partition,
-                  places.stream().map(it -> records.get(it).entry()).toList(),
-                  request.deadlineMillis(),
-                  request.replies());
-          partitions.add(places);
-          for (NodeId primary : records.get(places.get(0)).replicas().primaries())
-            if (reachable.contains(primary)) request.send(primary, find);
-            else fail(places, primary);
-        });
+    byPartition.forEach((partition, places) -> {
+      var find =
+          new FindMatching(
+              request.numberOf(records.size() + partitions.size()),
+              partition,
+              places.stream().map(it -> records.get(it).entry()).toList(),
+              request.deadlineMillis(),
+              request.replies());
+      partitions.add(places);
+      for (NodeId primary : records.get(places.get(0)).replicas().primaries())
+        if (reachable.contains(primary)) request.send(primary, find);
+        else fail(places, primary);
+    });
   }
 
   @Override

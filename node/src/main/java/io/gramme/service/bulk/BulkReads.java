@@ -191,13 +191,12 @@ public final class BulkReads {
             callback.accept(
                 Optional.of(responses)
                     .filter(it -> !it.isEmpty())
-                    .map(
-                        it ->
-                            RangeDeletes.of(
-                                bucket,
-                                node.ring().partitions(),
-                                it,
-                                stored -> asRead(stored).isDeleted()))));
+                    .map(it ->
+                        RangeDeletes.of(
+                            bucket,
+                            node.ring().partitions(),
+                            it,
+                            stored -> asRead(stored).isDeleted()))));
   }
 
   /**

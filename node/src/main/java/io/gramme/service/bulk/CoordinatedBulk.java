@@ -100,16 +100,14 @@ public final class CoordinatedBulk implements BulkRecords {
     if (reads.isEmpty()) return CompletableFuture.completedStage(Map.of());
     CompletableFuture<Map<Key, Siblings>> agreed = new CompletableFuture<>();
     coordinators.tell(reads.get().ofStoredKeys(keys, agreed::complete));
-    return agreed.thenCompose(
-        stored -> {
-          List<RecordBatch.Item> items = new ArrayList<>();
-          stored.forEach(
-              (key, siblings) -> {
-                if (!siblings.isEmpty()) items.add(new RecordBatch.Item(key, siblings));
-              });
-          return confirm(items, readMillis)
-              .thenApply(isConfirmed -> isConfirmed ? reads.get().asRead(stored) : Map.of());
-        });
+    return agreed.thenCompose(stored -> {
+      List<RecordBatch.Item> items = new ArrayList<>();
+      stored.forEach((key, siblings) -> {
+        if (!siblings.isEmpty()) items.add(new RecordBatch.Item(key, siblings));
+      });
+      return confirm(items, readMillis)
+          .thenApply(isConfirmed -> isConfirmed ? reads.get().asRead(stored) : Map.of());
+    });
   }
 
   @Override
@@ -134,15 +132,12 @@ public final class CoordinatedBulk implements BulkRecords {
         .ifPresentOrElse(
             it -> coordinators.tell(it.ofDeletes(start.partition(), start.after(), read::complete)),
             () -> read.complete(Optional.empty()));
-    return read.thenCompose(
-        range ->
-            range
-                .map(
-                    it ->
-                        confirm(start.bucket(), it, readMillis)
-                            .thenApply(
-                                isConfirmed -> Optional.of(isConfirmed ? it.others() : it.all())))
-                .orElse(CompletableFuture.completedStage(Optional.empty())));
+    return read.thenCompose(range ->
+        range
+            .map(it ->
+                confirm(start.bucket(), it, readMillis)
+                    .thenApply(isConfirmed -> Optional.of(isConfirmed ? it.others() : it.all())))
+            .orElse(CompletableFuture.completedStage(Optional.empty())));
   }
 
   private CompletionStage<Boolean> confirm(Bucket bucket, RangeDeletes range, long readMillis) {
@@ -184,14 +179,11 @@ public final class CoordinatedBulk implements BulkRecords {
     long readMillis = view.nowMillis();
     long lastBatchNanos = System.nanoTime() + LAST_BATCH.toNanos();
     return read(start, it -> it.allowsRangeDeletion() && view.writesFormat6())
-        .thenCompose(
-            range ->
-                range
-                    .map(
-                        it ->
-                            new RangeDeletion(start.bucket(), it, readMillis, writerIds.nextLong()))
-                    .map(it -> merge(it, lastBatchNanos).thenApply(Optional::of))
-                    .orElse(CompletableFuture.completedStage(Optional.empty())));
+        .thenCompose(range ->
+            range
+                .map(it -> new RangeDeletion(start.bucket(), it, readMillis, writerIds.nextLong()))
+                .map(it -> merge(it, lastBatchNanos).thenApply(Optional::of))
+                .orElse(CompletableFuture.completedStage(Optional.empty())));
   }
 
   private CompletionStage<Deleted> merge(RangeDeletion deletion, long lastBatchNanos) {
@@ -199,14 +191,13 @@ public final class CoordinatedBulk implements BulkRecords {
     if (batch.items().isEmpty()) return CompletableFuture.completedStage(deletion.result(true));
     return imports
         .take(batch, BatchTerms.NONE)
-        .thenCompose(
-            result -> {
-              boolean isStored = result instanceof AdminResult.Done;
-              if (isStored) deletion.onStored(batch);
-              return isStored && System.nanoTime() - lastBatchNanos < 0
-                  ? merge(deletion, lastBatchNanos)
-                  : CompletableFuture.completedStage(deletion.result(isStored));
-            });
+        .thenCompose(result -> {
+          boolean isStored = result instanceof AdminResult.Done;
+          if (isStored) deletion.onStored(batch);
+          return isStored && System.nanoTime() - lastBatchNanos < 0
+              ? merge(deletion, lastBatchNanos)
+              : CompletableFuture.completedStage(deletion.result(isStored));
+        });
   }
 
   @Override
@@ -218,9 +209,8 @@ public final class CoordinatedBulk implements BulkRecords {
   public CompletionStage<Optional<Names>> walk(Walk walk) {
     long lastNanos = System.nanoTime() + LAST_SLICE.toNanos();
     return view.ring()
-        .map(
-            it ->
-                fill(new CursorPage(it.partitions(), walk.cursor(), walk.count()), walk, lastNanos))
+        .map(it ->
+            fill(new CursorPage(it.partitions(), walk.cursor(), walk.count()), walk, lastNanos))
         .orElse(CompletableFuture.completedStage(Optional.empty()));
   }
 
@@ -234,12 +224,11 @@ public final class CoordinatedBulk implements BulkRecords {
     List<CompletableFuture<Optional<Slice>>> slices =
         asks.stream().map(ask -> slice(node, walk, ask)).toList();
     return CompletableFuture.allOf(slices.toArray(CompletableFuture[]::new))
-        .thenCompose(
-            all ->
-                page.onRead(slices.stream().map(CompletableFuture::join).toList())
-                    ? fill(page, walk, lastNanos)
-                    : CompletableFuture.completedStage(page)
-                        .thenComposeAsync(same -> fill(same, walk, lastNanos), AFTER_PAUSE));
+        .thenCompose(all ->
+            page.onRead(slices.stream().map(CompletableFuture::join).toList())
+                ? fill(page, walk, lastNanos)
+                : CompletableFuture.completedStage(page)
+                    .thenComposeAsync(same -> fill(same, walk, lastNanos), AFTER_PAUSE));
   }
 
   private CompletableFuture<Optional<Slice>> slice(

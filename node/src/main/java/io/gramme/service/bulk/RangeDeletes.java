@@ -31,18 +31,17 @@ public record RangeDeletes(List<RecordBatch.Item> deleted, Range others) {
     List<RecordBatch.Item> deleted = new ArrayList<>();
     List<RangeEntry> others = new ArrayList<>();
     Range.copiesUpTo(last, responses)
-        .forEach(
-            (name, copies) -> {
-              Siblings merged =
-                  copies.stream().anyMatch(RangeEntry::isOmitted)
-                      ? Siblings.NONE
-                      : copies.stream()
-                          .map(RangeEntry::siblings)
-                          .reduce(Siblings.NONE, Siblings::merge);
-              if (isDeleted.test(merged))
-                deleted.add(new RecordBatch.Item(new Key(bucket, name), merged));
-              else others.add(RangeEntry.omitted(name));
-            });
+        .forEach((name, copies) -> {
+          Siblings merged =
+              copies.stream().anyMatch(RangeEntry::isOmitted)
+                  ? Siblings.NONE
+                  : copies.stream()
+                      .map(RangeEntry::siblings)
+                      .reduce(Siblings.NONE, Siblings::merge);
+          if (isDeleted.test(merged))
+            deleted.add(new RecordBatch.Item(new Key(bucket, name), merged));
+          else others.add(RangeEntry.omitted(name));
+        });
     return new RangeDeletes(deleted, new Range(partitions, others, last.orElse(Blob.EMPTY)));
   }
 

@@ -37,11 +37,10 @@ record Slice(List<Entry> entries, long end) {
       for (SliceEntry entry : response.entries())
         copies.computeIfAbsent(entry.name(), name -> new ArrayList<>()).add(entry);
     List<Entry> entries = new ArrayList<>();
-    copies.forEach(
-        (name, all) -> {
-          long place = HashPlace.of(new Key(bucket, name));
-          if (place < end) entries.add(new Entry(name, place, stateOf(all, responses.size())));
-        });
+    copies.forEach((name, all) -> {
+      long place = HashPlace.of(new Key(bucket, name));
+      if (place < end) entries.add(new Entry(name, place, stateOf(all, responses.size())));
+    });
     entries.sort(Comparator.comparingLong(Entry::place));
     return new Slice(entries, end);
   }

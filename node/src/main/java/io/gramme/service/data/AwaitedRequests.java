@@ -52,11 +52,10 @@ final class AwaitedRequests {
     long untilNanos = System.nanoTime() + timeout.plus(GRACE).toNanos();
     Awaited request = new Awaited(untilNanos, () -> answer.complete(ifLost));
     requests.add(request);
-    send.accept(
-        outcome -> {
-          requests.remove(request);
-          answer.complete(outcome);
-        });
+    send.accept(outcome -> {
+      requests.remove(request);
+      answer.complete(outcome);
+    });
     return answer;
   }
 

@@ -167,11 +167,10 @@ public final class CoordinatedKeyValue implements KeyValue {
       outcome = coordinate(plan, options, startNanos);
     }
     if (!isMeasured) return outcome;
-    return outcome.thenApply(
-        ended -> {
-          figures.readEnded(key, ended, startNanos, options.timeout());
-          return ended;
-        });
+    return outcome.thenApply(ended -> {
+      figures.readEnded(key, ended, startNanos, options.timeout());
+      return ended;
+    });
   }
 
   private CompletionStage<ReadOutcome> coordinate(
@@ -224,13 +223,12 @@ public final class CoordinatedKeyValue implements KeyValue {
     }
     stats.writes().begin();
     return decide(planner.get(), key, change, options.timeout(), options.trace())
-        .thenApply(
-            decision -> {
-              figures.writeEnded(key, decision.ofWrite(), startNanos, options.timeout());
-              if (!(decision instanceof Decision.Changed)) return decision;
-              if (isOvertakenByRestore()) return new Decision.Refused(new Refusal.OutcomeUnknown());
-              return decision;
-            });
+        .thenApply(decision -> {
+          figures.writeEnded(key, decision.ofWrite(), startNanos, options.timeout());
+          if (!(decision instanceof Decision.Changed)) return decision;
+          if (isOvertakenByRestore()) return new Decision.Refused(new Refusal.OutcomeUnknown());
+          return decision;
+        });
   }
 
   @Override
@@ -307,12 +305,11 @@ public final class CoordinatedKeyValue implements KeyValue {
             ? Optional.of(DataType.COUNTER)
             : planners.dataType(key))
         .map(type -> write(key, seen, OperationFormat.encode(type, operation), options))
-        .orElseGet(
-            () ->
-                writeRefused(
-                    planners.isConsistent(key)
-                        ? new Refusal.WrongDataType()
-                        : figures.failed(key, planners.notReady())));
+        .orElseGet(() ->
+            writeRefused(
+                planners.isConsistent(key)
+                    ? new Refusal.WrongDataType()
+                    : figures.failed(key, planners.notReady())));
   }
 
   @Override
@@ -358,14 +355,11 @@ public final class CoordinatedKeyValue implements KeyValue {
                         options.trace(),
                         replyTo,
                         startNanos)))
-        .thenApply(
-            outcome -> {
-              WriteOutcome current =
-                  ended(key, outcome.asOf(wallMillis.getAsLong()), startNanos, options);
-              return payload instanceof DataTypeUpdate
-                  ? current
-                  : OldCounters.asValue(key, current);
-            });
+        .thenApply(outcome -> {
+          WriteOutcome current =
+              ended(key, outcome.asOf(wallMillis.getAsLong()), startNanos, options);
+          return payload instanceof DataTypeUpdate ? current : OldCounters.asValue(key, current);
+        });
   }
 
   /** Writes a key of a consistent type. */

@@ -80,21 +80,20 @@ public interface DerivedWrites {
       Key key, ReadOptions reading, Operation operation, WriteOptions options) {
     long untilMillis = nowMillis() + options.timeout().toMillis();
     return getState(key, reading)
-        .thenCompose(
-            outcome -> {
-              if (outcome instanceof ReadOutcome.Found found)
-                return writeAfter(
-                    key,
-                    found,
-                    options,
-                    untilMillis,
-                    seen ->
-                        new Resets(this, key, after(found, options, untilMillis))
-                            .updateFound(found.siblings(), seen, operation));
-              return outcome instanceof ReadOutcome.NotFound
-                  ? update(key, Context.NONE, operation, options)
-                  : refused(((ReadOutcome.Refused) outcome).why());
-            });
+        .thenCompose(outcome -> {
+          if (outcome instanceof ReadOutcome.Found found)
+            return writeAfter(
+                key,
+                found,
+                options,
+                untilMillis,
+                seen ->
+                    new Resets(this, key, after(found, options, untilMillis))
+                        .updateFound(found.siblings(), seen, operation));
+          return outcome instanceof ReadOutcome.NotFound
+              ? update(key, Context.NONE, operation, options)
+              : refused(((ReadOutcome.Refused) outcome).why());
+        });
   }
 
   /**
@@ -107,21 +106,19 @@ public interface DerivedWrites {
   default CompletionStage<WriteOutcome> delete(Key key, ReadOptions reading, WriteOptions options) {
     long untilMillis = nowMillis() + options.timeout().toMillis();
     return getState(key, reading)
-        .thenCompose(
-            outcome -> {
-              if (outcome instanceof ReadOutcome.Found found)
-                return writeAfter(
-                    key,
-                    found,
-                    options,
-                    untilMillis,
-                    seen ->
-                        deleteFound(
-                            key, found.siblings(), seen, after(found, options, untilMillis)));
-              return outcome instanceof ReadOutcome.NotFound
-                  ? CompletableFuture.completedStage(new WriteOutcome.NothingToDelete())
-                  : refused(((ReadOutcome.Refused) outcome).why());
-            });
+        .thenCompose(outcome -> {
+          if (outcome instanceof ReadOutcome.Found found)
+            return writeAfter(
+                key,
+                found,
+                options,
+                untilMillis,
+                seen ->
+                    deleteFound(key, found.siblings(), seen, after(found, options, untilMillis)));
+          return outcome instanceof ReadOutcome.NotFound
+              ? CompletableFuture.completedStage(new WriteOutcome.NothingToDelete())
+              : refused(((ReadOutcome.Refused) outcome).why());
+        });
   }
 
   /**
@@ -135,11 +132,10 @@ public interface DerivedWrites {
       Key key, Siblings read, Context seen, WriteOptions options) {
     return new Resets(this, key, options)
         .deleteFound(read, seen)
-        .thenApply(
-            outcome ->
-                outcome instanceof WriteOutcome.Written && read.isDeleted()
-                    ? new WriteOutcome.NothingToDelete()
-                    : outcome);
+        .thenApply(outcome ->
+            outcome instanceof WriteOutcome.Written && read.isDeleted()
+                ? new WriteOutcome.NothingToDelete()
+                : outcome);
   }
 
   /**

@@ -61,9 +61,8 @@ public final class GossipedBuckets implements Buckets {
 
   @Override
   public CompletionStage<Changed> change(Bucket bucket, Map<String, Object> change) {
-    return ask(
-        (deadline, replyTo) ->
-            new BucketKeeper.Change(Scope.of(bucket), change, deadline, replyTo));
+    return ask((deadline, replyTo) ->
+        new BucketKeeper.Change(Scope.of(bucket), change, deadline, replyTo));
   }
 
   @Override
@@ -73,16 +72,14 @@ public final class GossipedBuckets implements Buckets {
 
   @Override
   public CompletionStage<Changed> createType(String type, Map<String, Object> values) {
-    return ask(
-        (deadline, replyTo) ->
-            new BucketKeeper.Create(Scope.ofType(type), values, deadline, replyTo));
+    return ask((deadline, replyTo) ->
+        new BucketKeeper.Create(Scope.ofType(type), values, deadline, replyTo));
   }
 
   @Override
   public CompletionStage<Changed> changeType(String type, Map<String, Object> change) {
-    return ask(
-        (deadline, replyTo) ->
-            new BucketKeeper.Change(Scope.ofType(type), change, deadline, replyTo));
+    return ask((deadline, replyTo) ->
+        new BucketKeeper.Change(Scope.ofType(type), change, deadline, replyTo));
   }
 
   @Override
@@ -140,17 +137,16 @@ public final class GossipedBuckets implements Buckets {
             replyTo -> new BucketKeeper.Mark(from, to, deadline, replyTo),
             TIMEOUT,
             scheduler)
-        .handle(
-            (outcome, failure) -> {
-              if (outcome instanceof BucketKeeper.OtherMark) return Marked.OTHER_MARK;
-              boolean isDone = outcome instanceof CatalogKeeper.Done;
-              // The keeper does not wait for a peer that becomes unreachable.
-              boolean suffices =
-                  to.stage() == RestoreMark.Stage.CHECKING
-                      ? isDone && reachesAll()
-                      : isDone || outcome instanceof CatalogKeeper.Unconfirmed;
-              return suffices ? Marked.DONE : Marked.UNCONFIRMED;
-            });
+        .handle((outcome, failure) -> {
+          if (outcome instanceof BucketKeeper.OtherMark) return Marked.OTHER_MARK;
+          boolean isDone = outcome instanceof CatalogKeeper.Done;
+          // The keeper does not wait for a peer that becomes unreachable.
+          boolean suffices =
+              to.stage() == RestoreMark.Stage.CHECKING
+                  ? isDone && reachesAll()
+                  : isDone || outcome instanceof CatalogKeeper.Unconfirmed;
+          return suffices ? Marked.DONE : Marked.UNCONFIRMED;
+        });
   }
 
   private boolean reachesAll() {
@@ -164,19 +160,18 @@ public final class GossipedBuckets implements Buckets {
     Deadline deadline = Deadline.after(TIMEOUT, System::nanoTime);
     return AskPattern.<BucketKeeper.Command, CatalogKeeper.Outcome>ask(
             keeper, replyTo -> command.apply(deadline, replyTo), TIMEOUT, scheduler)
-        .handle(
-            (outcome, failure) -> {
-              // Gossip brings the change to peers that have not confirmed it.
-              if (outcome instanceof CatalogKeeper.Done
-                  || outcome instanceof CatalogKeeper.Unconfirmed) return Changed.DONE;
-              if (failure != null || outcome instanceof BucketKeeper.DeadlinePassed)
-                return Changed.TIMED_OUT;
-              if (outcome instanceof BucketKeeper.TypeExists) return Changed.EXISTS;
-              if (outcome instanceof BucketKeeper.TooManyRemovals) return Changed.TOO_MANY_REMOVALS;
-              if (outcome instanceof BucketKeeper.TooManyResets) return Changed.TOO_MANY_RESETS;
-              if (outcome instanceof BucketKeeper.CatalogFull) return Changed.TOO_MANY;
-              return changed((CatalogKeeper.NotStored) outcome);
-            });
+        .handle((outcome, failure) -> {
+          // Gossip brings the change to peers that have not confirmed it.
+          if (outcome instanceof CatalogKeeper.Done || outcome instanceof CatalogKeeper.Unconfirmed)
+            return Changed.DONE;
+          if (failure != null || outcome instanceof BucketKeeper.DeadlinePassed)
+            return Changed.TIMED_OUT;
+          if (outcome instanceof BucketKeeper.TypeExists) return Changed.EXISTS;
+          if (outcome instanceof BucketKeeper.TooManyRemovals) return Changed.TOO_MANY_REMOVALS;
+          if (outcome instanceof BucketKeeper.TooManyResets) return Changed.TOO_MANY_RESETS;
+          if (outcome instanceof BucketKeeper.CatalogFull) return Changed.TOO_MANY;
+          return changed((CatalogKeeper.NotStored) outcome);
+        });
   }
 
   private static Changed changed(CatalogKeeper.NotStored notStored) {
@@ -192,11 +187,8 @@ public final class GossipedBuckets implements Buckets {
     if (properties.isConsistent()) return Set.of();
     return view.ring()
         .filter(ring -> ring.version().members().size() < properties.replicas())
-        .map(
-            ring ->
-                new Forecast(ring, NodeConditions.healthy(ring.participants()))
-                    .of(properties)
-                    .keySet())
+        .map(ring ->
+            new Forecast(ring, NodeConditions.healthy(ring.participants())).of(properties).keySet())
         .orElse(Set.of());
   }
 }

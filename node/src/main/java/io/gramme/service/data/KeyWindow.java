@@ -103,11 +103,10 @@ public final class KeyWindow<T extends KeyWindow.Result> {
       Duration left = Duration.ofMillis(Math.max(1, TimeUnit.NANOSECONDS.toMillis(leftNanos())));
       CompletableFuture.completedStage(left)
           .thenCompose(timeout -> request.begin(place, timeout))
-          .whenComplete(
-              (result, failure) -> {
-                if (failure != null) finished.completeExceptionally(failure);
-                if (onEnd(place, Optional.ofNullable(result))) beginRequests();
-              });
+          .whenComplete((result, failure) -> {
+            if (failure != null) finished.completeExceptionally(failure);
+            if (onEnd(place, Optional.ofNullable(result))) beginRequests();
+          });
     }
     takeResults().ifPresent(finished::complete);
   }

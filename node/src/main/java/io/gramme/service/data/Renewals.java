@@ -54,14 +54,13 @@ public record Renewals(DerivedWrites store, StoredVersions stored, Supplier<Chan
       return node.store
           .getState(key, reading)
           .thenApply(state -> OldCounters.asValue(key, state))
-          .thenCompose(
-              read ->
-                  read instanceof ReadOutcome.Found found
-                          && found.siblings().size() == 1
-                          && found.siblings().versions().get(0).payload() instanceof Value value
-                          && value.expiry() instanceof Expiry.At
-                      ? extend(found, value, number)
-                      : CompletableFuture.completedStage(read));
+          .thenCompose(read ->
+              read instanceof ReadOutcome.Found found
+                      && found.siblings().size() == 1
+                      && found.siblings().versions().get(0).payload() instanceof Value value
+                      && value.expiry() instanceof Expiry.At
+                  ? extend(found, value, number)
+                  : CompletableFuture.completedStage(read));
     }
 
     /**

@@ -45,10 +45,9 @@ public record Resets(DerivedWrites store, Key key, WriteOptions options) {
       Context seen, Operation operation, ReadOptions reading) {
     long untilMillis = store.nowMillis() + options.timeout().toMillis();
     return read(seen, reading, untilMillis)
-        .thenCompose(
-            read ->
-                new Resets(store, key, options.within(store.timeLeft(untilMillis)))
-                    .onRead(read, seen, operation, untilMillis));
+        .thenCompose(read ->
+            new Resets(store, key, options.within(store.timeLeft(untilMillis)))
+                .onRead(read, seen, operation, untilMillis));
   }
 
   private boolean needsRead(Context seen, Operation operation) {
@@ -61,16 +60,15 @@ public record Resets(DerivedWrites store, Key key, WriteOptions options) {
   private CompletionStage<ReadOutcome> read(Context seen, ReadOptions reading, long untilMillis) {
     return store
         .getState(key, reading)
-        .thenCompose(
-            first -> {
-              if (first instanceof ReadOutcome.Refused || covers(first, seen))
-                return CompletableFuture.completedStage(first);
-              Duration half =
-                  Duration.ofMillis(Math.max(1, store.timeLeft(untilMillis).toMillis() / 2));
-              return store
-                  .getState(key, ReadOptions.defaults(half).orQuorum(Quorum.ALL))
-                  .thenApply(all -> covers(all, seen) ? all : first);
-            });
+        .thenCompose(first -> {
+          if (first instanceof ReadOutcome.Refused || covers(first, seen))
+            return CompletableFuture.completedStage(first);
+          Duration half =
+              Duration.ofMillis(Math.max(1, store.timeLeft(untilMillis).toMillis() / 2));
+          return store
+              .getState(key, ReadOptions.defaults(half).orQuorum(Quorum.ALL))
+              .thenApply(all -> covers(all, seen) ? all : first);
+        });
   }
 
   private CompletionStage<WriteOutcome> onRead(
@@ -85,10 +83,9 @@ public record Resets(DerivedWrites store, Key key, WriteOptions options) {
         && siblings.seen().requests().contains(options.identity()))
       return store
           .confirm(key, siblings, options, untilMillis)
-          .thenApply(
-              why ->
-                  why.<WriteOutcome>map(WriteOutcome.Refused::new)
-                      .orElseGet(() -> new WriteOutcome.Written(siblings, found.context())));
+          .thenApply(why ->
+              why.<WriteOutcome>map(WriteOutcome.Refused::new)
+                  .orElseGet(() -> new WriteOutcome.Written(siblings, found.context())));
     boolean isAbsent = siblings.isEmpty() || siblings.isDeleted();
     return isAbsent && operation instanceof Operation.Delete
         ? now(new WriteOutcome.NothingToDelete())
@@ -123,11 +120,10 @@ public record Resets(DerivedWrites store, Key key, WriteOptions options) {
         store.update(key, seen, operation, options.lasting(Lifetime.ENDLESS));
     if (!canBeOldCounter()) return deleted;
     // The replica refuses a state that would supersede a concurrent value.
-    return deleted.thenCompose(
-        outcome ->
-            outcome instanceof WriteOutcome.Refused it && it.why() instanceof Refusal.WrongDataType
-                ? store.delete(key, seen, options)
-                : now(OldCounters.asValue(key, outcome)));
+    return deleted.thenCompose(outcome ->
+        outcome instanceof WriteOutcome.Refused it && it.why() instanceof Refusal.WrongDataType
+            ? store.delete(key, seen, options)
+            : now(OldCounters.asValue(key, outcome)));
   }
 
   private boolean canBeOldCounter() {

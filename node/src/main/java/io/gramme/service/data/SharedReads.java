@@ -46,18 +46,17 @@ final class SharedReads {
   private void start(Read read, CompletableFuture<ReadOutcome> result) {
     CompletableFuture.completedStage(read)
         .thenCompose(it -> reader.apply(it.key(), it.options()))
-        .whenComplete(
-            (outcome, failure) -> {
-              // A failure may have taken the whole timeout, so the waiting calls share it.
-              boolean hasFailed =
-                  outcome instanceof ReadOutcome.Refused refused
-                      && !(refused.why() instanceof Refusal.Overloaded);
-              Optional<CompletableFuture<ReadOutcome>> next = takeNext(read, !hasFailed);
-              if (hasFailed) next.ifPresent(it -> it.complete(outcome));
-              else next.ifPresent(it -> start(read, it));
-              if (failure == null) result.complete(outcome);
-              else result.completeExceptionally(failure);
-            });
+        .whenComplete((outcome, failure) -> {
+          // A failure may have taken the whole timeout, so the waiting calls share it.
+          boolean hasFailed =
+              outcome instanceof ReadOutcome.Refused refused
+                  && !(refused.why() instanceof Refusal.Overloaded);
+          Optional<CompletableFuture<ReadOutcome>> next = takeNext(read, !hasFailed);
+          if (hasFailed) next.ifPresent(it -> it.complete(outcome));
+          else next.ifPresent(it -> start(read, it));
+          if (failure == null) result.complete(outcome);
+          else result.completeExceptionally(failure);
+        });
   }
 
   private synchronized Optional<CompletableFuture<ReadOutcome>> takeNext(Read read, boolean runs) {

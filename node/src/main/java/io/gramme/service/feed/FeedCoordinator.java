@@ -103,10 +103,8 @@ public final class FeedCoordinator extends AbstractBehavior<FeedCoordinator.Comm
   /** After a failure the actor restarts, and the pages in progress reach their timeouts. */
   public static Behavior<Command> create(Dependencies dependencies) {
     return Behaviors.supervise(
-            Behaviors.<Command>setup(
-                context ->
-                    Behaviors.withTimers(
-                        timers -> new FeedCoordinator(context, timers, dependencies))))
+            Behaviors.<Command>setup(context ->
+                Behaviors.withTimers(timers -> new FeedCoordinator(context, timers, dependencies))))
         .onFailure(SupervisorStrategy.restart());
   }
 

@@ -267,10 +267,9 @@ public final class FeedRound {
   private List<FeedEffect> finishFirst() {
     plan.ring()
         .participants()
-        .forEach(
-            (node, member) ->
-                seen.placeIn(request.bucket(), plan.feed(), member)
-                    .ifPresent(place -> progress.beginAt(node, place)));
+        .forEach((node, member) ->
+            seen.placeIn(request.bucket(), plan.feed(), member)
+                .ifPresent(place -> progress.beginAt(node, place)));
     return finish(new Page(List.of(), progress.cursor(), logs.size() == progress.places().size()));
   }
 

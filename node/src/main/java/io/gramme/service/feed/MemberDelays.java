@@ -46,10 +46,9 @@ final class MemberDelays {
   /** The members that have not responded for longer than their timeout. */
   Set<NodeId> silent(long nowMillis) {
     Set<NodeId> silent = new HashSet<>();
-    askedSinceMillis.forEach(
-        (member, since) -> {
-          if (nowMillis - since >= timeoutMillis(member)) silent.add(member);
-        });
+    askedSinceMillis.forEach((member, since) -> {
+      if (nowMillis - since >= timeoutMillis(member)) silent.add(member);
+    });
     return silent;
   }
 

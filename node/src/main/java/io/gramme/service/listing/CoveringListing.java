@@ -97,11 +97,10 @@ public final class CoveringListing implements Listing {
     Run run = new Run(subject, ring.get(), round, System.nanoTime() + timeout.toNanos());
     run.page.whenComplete((outcome, failure) -> inFlight.decrementAndGet());
     run.advance()
-        .whenComplete(
-            (outcome, failure) -> {
-              if (failure == null) run.page.complete(outcome);
-              else run.page.completeExceptionally(failure);
-            });
+        .whenComplete((outcome, failure) -> {
+          if (failure == null) run.page.complete(outcome);
+          else run.page.completeExceptionally(failure);
+        });
     return run.page;
   }
 
@@ -165,9 +164,8 @@ public final class CoveringListing implements Listing {
               replyTo -> new Admission.Ask(WorkKind.LISTING, 1, left, replyTo),
               left,
               system.scheduler())
-          .handle(
-              (answer, failure) ->
-                  failure == null ? answer : new Admission.Refused(WorkKind.LISTING));
+          .handle((answer, failure) ->
+              failure == null ? answer : new Admission.Refused(WorkKind.LISTING));
     }
 
     private CompletionStage<Outcome> onAdmitted(Admission.Answer answer, ListingRound.Ask step) {
@@ -176,14 +174,12 @@ public final class CoveringListing implements Listing {
       if (!(answer instanceof Admission.Granted))
         return refused(new Refusal.Overloaded("listings that wait for their turn"));
       return listNames(step, left.compareTo(TIMEOUT) < 0 ? left : TIMEOUT)
-          .thenCompose(
-              reply -> {
-                if (reply.isPresent() && reply.get() instanceof NamesListed listed)
-                  round.onListed(
-                      listed.names(), listed.last(), listed.isEnd(), listed.isVerified());
-                else round.onFailure();
-                return advance();
-              });
+          .thenCompose(reply -> {
+            if (reply.isPresent() && reply.get() instanceof NamesListed listed)
+              round.onListed(listed.names(), listed.last(), listed.isEnd(), listed.isVerified());
+            else round.onFailure();
+            return advance();
+          });
     }
 
     private CompletionStage<Optional<VnodeProtocol.Reply>> listNames(

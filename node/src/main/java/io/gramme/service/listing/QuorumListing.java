@@ -32,22 +32,20 @@ public record QuorumListing(Listing single, Queries queries, NodeView view) impl
     long startNanos = System.nanoTime();
     CompletableFuture<Outcome> page = new CompletableFuture<>();
     endingWith(page, queries.page(request(keys.bucket(), from, max, timeout)))
-        .thenCompose(
-            outcome ->
-                outcome instanceof Queries.Insufficient && from.equals(Position.START)
-                    ? endingWith(
-                        page,
-                        single.page(
-                            subject,
-                            new Position(0, Blob.EMPTY, false),
-                            max,
-                            timeout.minusNanos(System.nanoTime() - startNanos)))
-                    : CompletableFuture.completedStage(listed(outcome)))
-        .whenComplete(
-            (outcome, failure) -> {
-              if (failure == null) page.complete(outcome);
-              else page.completeExceptionally(failure);
-            });
+        .thenCompose(outcome ->
+            outcome instanceof Queries.Insufficient && from.equals(Position.START)
+                ? endingWith(
+                    page,
+                    single.page(
+                        subject,
+                        new Position(0, Blob.EMPTY, false),
+                        max,
+                        timeout.minusNanos(System.nanoTime() - startNanos)))
+                : CompletableFuture.completedStage(listed(outcome)))
+        .whenComplete((outcome, failure) -> {
+          if (failure == null) page.complete(outcome);
+          else page.completeExceptionally(failure);
+        });
     return page;
   }
 

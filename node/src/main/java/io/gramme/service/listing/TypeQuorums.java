@@ -26,10 +26,9 @@ record TypeQuorums(Ring ring, Set<Need> needs) {
         addNeeds(catalog.of(new Bucket(type, scope.bucket())).orElseThrow(), needs);
     raised
         .former()
-        .forEach(
-            (scope, replicas) -> {
-              if (scope.type().equals(type)) needs.add(new Need(replicas, Quorum.QUORUM));
-            });
+        .forEach((scope, replicas) -> {
+          if (scope.type().equals(type)) needs.add(new Need(replicas, Quorum.QUORUM));
+        });
     return new TypeQuorums(ring, needs);
   }
 

@@ -35,16 +35,15 @@ record BackgroundMetrics(NodeView view, long nowMillis, Duration uptime) {
     HintsView now = view.hints();
     List<MetricSample> all = new ArrayList<>();
     now.targets()
-        .forEach(
-            (target, hints) -> {
-              String name = target.value();
-              all.add(new MetricSample(Metric.HINTS, name, hints.hints()));
-              all.add(new MetricSample(Metric.HINT_BYTES, name, hints.bytes()));
-              // 0 also for new hints whose time is not published yet.
-              long since = hints.oldestSinceMillis();
-              double age = since == 0 ? 0 : secondsSince(since);
-              all.add(new MetricSample(Metric.HINT_OLDEST_SECONDS, name, age));
-            });
+        .forEach((target, hints) -> {
+          String name = target.value();
+          all.add(new MetricSample(Metric.HINTS, name, hints.hints()));
+          all.add(new MetricSample(Metric.HINT_BYTES, name, hints.bytes()));
+          // 0 also for new hints whose time is not published yet.
+          long since = hints.oldestSinceMillis();
+          double age = since == 0 ? 0 : secondsSince(since);
+          all.add(new MetricSample(Metric.HINT_OLDEST_SECONDS, name, age));
+        });
     all.add(MetricSample.of(Metric.HINT_LIMIT_BYTES, now.bytesLimit()));
     all.add(MetricSample.of(Metric.HINT_ETA_SECONDS, eta(now.hints(), delivered)));
     all.add(MetricSample.of(Metric.RANGES_PENDING_REPAIR, now.pendingRanges()));
@@ -80,11 +79,10 @@ record BackgroundMetrics(NodeView view, long nowMillis, Duration uptime) {
     long agreed = pairs.stream().filter(pair -> pair.lastEqualMillis() >= 0).count();
     double[] ages =
         pairs.stream()
-            .mapToDouble(
-                pair ->
-                    pair.lastEqualMillis() >= 0
-                        ? secondsSince(pair.lastEqualMillis())
-                        : uptime.toMillis() / MILLIS)
+            .mapToDouble(pair ->
+                pair.lastEqualMillis() >= 0
+                    ? secondsSince(pair.lastEqualMillis())
+                    : uptime.toMillis() / MILLIS)
             .sorted()
             .toArray();
     double median = ages.length == 0 ? 0 : ages[ages.length / 2];
@@ -126,12 +124,11 @@ record BackgroundMetrics(NodeView view, long nowMillis, Duration uptime) {
 
   private static void addAdmission(List<MetricSample> all, AdmissionView now) {
     now.queues()
-        .forEach(
-            (work, queue) -> {
-              all.add(MetricSample.of(Metric.BACKGROUND_WAITING, work, queue.waiting()));
-              all.add(MetricSample.of(Metric.BACKGROUND_GRANTED, work, queue.granted()));
-              all.add(MetricSample.of(Metric.BACKGROUND_REFUSED, work, queue.refused()));
-            });
+        .forEach((work, queue) -> {
+          all.add(MetricSample.of(Metric.BACKGROUND_WAITING, work, queue.waiting()));
+          all.add(MetricSample.of(Metric.BACKGROUND_GRANTED, work, queue.granted()));
+          all.add(MetricSample.of(Metric.BACKGROUND_REFUSED, work, queue.refused()));
+        });
     all.add(MetricSample.of(Metric.BACKGROUND_SLICES_PER_SECOND, now.rate()));
     all.add(
         MetricSample.of(

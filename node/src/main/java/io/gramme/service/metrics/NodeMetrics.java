@@ -118,12 +118,11 @@ public final class NodeMetrics implements MetricSource {
     List<MetricSample> all = new ArrayList<>();
     stats
         .totals()
-        .forEach(
-            (metric, total) ->
-                all.add(
-                    metric.kind() == Metric.Kind.DISCARD
-                        ? MetricSample.of(Metric.DATA_DISCARDED, metric, total)
-                        : MetricSample.of(metric, total)));
+        .forEach((metric, total) ->
+            all.add(
+                metric.kind() == Metric.Kind.DISCARD
+                    ? MetricSample.of(Metric.DATA_DISCARDED, metric, total)
+                    : MetricSample.of(metric, total)));
     for (ConsensusOutcome outcome : ConsensusOutcome.values()) {
       String label = outcome.name().toLowerCase(Locale.ROOT);
       all.add(new MetricSample(Metric.CONSENSUS_ROUNDS, label, stats.total(outcome)));

@@ -182,12 +182,11 @@ public record BucketQuorums(List<Entry> entries, List<RaisedBucket> raised) {
   private static Affected withUncopiedKeys(
       RaisedBucket bucket, Map<RequestFailure, Integer> ofFormer) {
     Map<RequestFailure, Integer> failures = new EnumMap<>(RequestFailure.class);
-    ofFormer.forEach(
-        (failure, partitions) -> {
-          if (failure.isOfReads())
-            failures.merge(RequestFailure.READS_OF_UNCOPIED_KEYS, partitions, Math::max);
-          else if (failure == RequestFailure.LISTINGS) failures.put(failure, partitions);
-        });
+    ofFormer.forEach((failure, partitions) -> {
+      if (failure.isOfReads())
+        failures.merge(RequestFailure.READS_OF_UNCOPIED_KEYS, partitions, Math::max);
+      else if (failure == RequestFailure.LISTINGS) failures.put(failure, partitions);
+    });
     return new Affected(bucket.name(), bucket.toString(), failures);
   }
 

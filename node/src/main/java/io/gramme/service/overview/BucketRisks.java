@@ -36,10 +36,8 @@ public record BucketRisks(Ring now, RingVersion target, BucketQuorums quorums) {
     Set<NodeId> remaining = Ring.of(target).participants();
     Map<Integer, Boolean> known = new HashMap<>();
     List<String> names =
-        quorums.withReplicas(
-            own ->
-                own < target.replicas()
-                    && known.computeIfAbsent(own, n -> losesKeys(n, remaining)));
+        quorums.withReplicas(own ->
+            own < target.replicas() && known.computeIfAbsent(own, n -> losesKeys(n, remaining)));
     if (names.isEmpty()) return;
     problems.add(
         new PlanProblem(

@@ -52,9 +52,8 @@ record LostReplicas(Ring ring, BucketQuorums quorums) {
     }
     int size = ring.version().members().size();
     Map<String, List<String>> buckets = new HashMap<>();
-    replicas.forEach(
-        (id, lost) ->
-            buckets.put(id.value(), quorums.withReplicas(own -> Math.min(own, size) <= lost)));
+    replicas.forEach((id, lost) ->
+        buckets.put(id.value(), quorums.withReplicas(own -> Math.min(own, size) <= lost)));
     return buckets;
   }
 

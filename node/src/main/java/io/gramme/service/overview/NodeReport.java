@@ -308,12 +308,11 @@ public final class NodeReport {
   private StoredHints hints(HintsView now) {
     Map<String, StoredHints.Target> targets = new HashMap<>();
     now.targets()
-        .forEach(
-            (node, it) ->
-                targets.put(
-                    node.value(),
-                    new StoredHints.Target(
-                        it.hints(), it.bytes(), isTransient(node, it.oldestSinceMillis()))));
+        .forEach((node, it) ->
+            targets.put(
+                node.value(),
+                new StoredHints.Target(
+                    it.hints(), it.bytes(), isTransient(node, it.oldestSinceMillis()))));
     List<String> repairTargets =
         now.pendingRepairs().entrySet().stream()
             .filter(it -> !it.getValue().isEmpty())

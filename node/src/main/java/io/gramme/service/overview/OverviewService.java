@@ -127,22 +127,19 @@ public final class OverviewService implements Overview {
   /** An earlier report would hide a member that has just stopped to respond. */
   private CompletableFuture<Optional<MemberReport>> presentReport(MemberStatus member) {
     return report(member)
-        .thenApply(
-            report ->
-                report.filter(any -> reports.silentSinceMillis(new NodeId(member.id())) == 0));
+        .thenApply(report ->
+            report.filter(any -> reports.silentSinceMillis(new NodeId(member.id())) == 0));
   }
 
   private CompletionStage<List<String>> checkSettled() {
     Optional<Ring> ring = view.ring();
     return replies(member -> member.isSelf() ? report(member) : request(member))
-        .thenApply(
-            replies -> {
-              List<String> reasons =
-                  ring.map(it -> reasonsToWait(it, replies))
-                      .orElse(List.of("this node has no ring"));
-              if (reasons.isEmpty()) hasSettled = true;
-              return reasons;
-            });
+        .thenApply(replies -> {
+          List<String> reasons =
+              ring.map(it -> reasonsToWait(it, replies)).orElse(List.of("this node has no ring"));
+          if (reasons.isEmpty()) hasSettled = true;
+          return reasons;
+        });
   }
 
   private List<String> reasonsToWait(Ring ring, List<MemberReply> replies) {
@@ -168,11 +165,9 @@ public final class OverviewService implements Overview {
     for (MemberStatus member : members())
       requests.add(
           missingVotes(member, ROUNDS_FOR_VOTES)
-              .thenAccept(
-                  reported ->
-                      reported.ifPresent(
-                          votes ->
-                              all.put(new NodeId(member.id()), Set.copyOf(votes.partitions())))));
+              .thenAccept(reported ->
+                  reported.ifPresent(
+                      votes -> all.put(new NodeId(member.id()), Set.copyOf(votes.partitions())))));
     return CompletableFuture.allOf(requests.toArray(CompletableFuture[]::new))
         .thenApply(done -> Map.copyOf(all));
   }
@@ -185,9 +180,8 @@ public final class OverviewService implements Overview {
     Map<String, MemberReport> all = new ConcurrentHashMap<>();
     return CompletableFuture.allOf(
             members.stream()
-                .map(
-                    it ->
-                        report(it).thenAccept(of -> all.put(it.id(), of.orElse(MemberReport.NONE))))
+                .map(it ->
+                    report(it).thenAccept(of -> all.put(it.id(), of.orElse(MemberReport.NONE))))
                 .toArray(CompletableFuture[]::new))
         .thenApply(done -> Map.copyOf(all));
   }
@@ -195,11 +189,10 @@ public final class OverviewService implements Overview {
   private CompletableFuture<Optional<MissingVotes>> missingVotes(MemberStatus member, int rounds) {
     return report(member)
         .thenApply(report -> report.flatMap(MemberReport::missingVotes))
-        .thenCompose(
-            votes ->
-                votes.isPresent() || rounds == 1
-                    ? CompletableFuture.completedFuture(votes)
-                    : missingVotes(member, rounds - 1));
+        .thenCompose(votes ->
+            votes.isPresent() || rounds == 1
+                ? CompletableFuture.completedFuture(votes)
+                : missingVotes(member, rounds - 1));
   }
 
   /**
@@ -209,10 +202,9 @@ public final class OverviewService implements Overview {
   public void sample() {
     own.sample();
     view.probeAnswers()
-        .forEach(
-            (member, answer) -> {
-              if (view.state().identity().excludes(answer.ring())) reports.onOtherRing(member);
-            });
+        .forEach((member, answer) -> {
+          if (view.state().identity().excludes(answer.ring())) reports.onOtherRing(member);
+        });
     Set<String> due = new HashSet<>();
     for (Peers.Peer peer : view.peers().byId().values()) {
       if (!peer.isReachable()) reports.onUnreachable(peer.id());
@@ -232,10 +224,9 @@ public final class OverviewService implements Overview {
     long startNanos = System.nanoTime();
     Optional<Ring> ring = view.ring();
     return replies(this::report)
-        .thenApply(
-            replies ->
-                summaryOf(ring, replies)
-                    .overview(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos)));
+        .thenApply(replies ->
+            summaryOf(ring, replies)
+                .overview(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos)));
   }
 
   private CompletionStage<List<MemberReply>> replies(

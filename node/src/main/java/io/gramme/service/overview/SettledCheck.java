@@ -80,9 +80,8 @@ record SettledCheck(
     return IntStream.range(0, ring.partitions())
         .filter(partition -> partitions.map(it -> it.contains(partition)).orElse(true))
         .mapToObj(partition -> ring.replicaNodes(partition, maxReplicas))
-        .filter(
-            nodes ->
-                nodes.size() > 1 && nodes.contains(self) && Collections.disjoint(nodes, silent))
+        .filter(nodes ->
+            nodes.size() > 1 && nodes.contains(self) && Collections.disjoint(nodes, silent))
         .count();
   }
 }

@@ -80,14 +80,12 @@ public final class CoordinatedQueries implements Queries {
             replyTo -> new Admission.Ask(WorkKind.LISTING, 1, request.timeout(), replyTo),
             request.timeout(),
             scheduler)
-        .whenComplete(
-            (answer, failure) -> {
-              Duration left = request.timeout().minusNanos(System.nanoTime() - startNanos);
-              if (failure != null || left.isNegative()) caller.refuse(new Refusal.TimedOut());
-              else if (answer instanceof Admission.Granted)
-                start(request.withTimeout(left), caller);
-              else caller.refuse(new Refusal.Overloaded("queries that wait for their turn"));
-            });
+        .whenComplete((answer, failure) -> {
+          Duration left = request.timeout().minusNanos(System.nanoTime() - startNanos);
+          if (failure != null || left.isNegative()) caller.refuse(new Refusal.TimedOut());
+          else if (answer instanceof Admission.Granted) start(request.withTimeout(left), caller);
+          else caller.refuse(new Refusal.Overloaded("queries that wait for their turn"));
+        });
   }
 
   private void start(PageRequest request, Caller caller) {
@@ -111,10 +109,9 @@ public final class CoordinatedQueries implements Queries {
             .toCompletableFuture();
     // The room is free before the caller can request its next page.
     ended.whenComplete((outcome, cancelled) -> room.release()).thenAccept(caller::complete);
-    caller.page.whenComplete(
-        (outcome, cancelled) -> {
-          if (ended.cancel(false)) coordinator.tell(new CancelPage(number));
-        });
+    caller.page.whenComplete((outcome, cancelled) -> {
+      if (ended.cancel(false)) coordinator.tell(new CancelPage(number));
+    });
   }
 
   private Optional<QueryPlan> plan(Query query) {

@@ -202,12 +202,9 @@ final class PartitionMerge {
     SortedMap<TermEntry, Integer> copies = new TreeMap<>(merged.order());
     for (List<TermEntry> own : entries)
       for (TermEntry entry : own) copies.merge(entry, 1, Integer::sum);
-    copies.forEach(
-        (entry, count) ->
-            candidates.add(
-                count == compared.size()
-                    ? ofAll(entry, compared)
-                    : new Candidate(entry, compared)));
+    copies.forEach((entry, count) ->
+        candidates.add(
+            count == compared.size() ? ofAll(entry, compared) : new Candidate(entry, compared)));
   }
 
   /** An entry of all replicas can be outdated only if two have replaced each other's siblings. */

@@ -96,10 +96,9 @@ public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Co
   /** After a failure the actor restarts, and the pages in progress reach their timeouts. */
   public static Behavior<Command> create(Dependencies dependencies) {
     return Behaviors.supervise(
-            Behaviors.<Command>setup(
-                context ->
-                    Behaviors.withTimers(
-                        timers -> new QueryCoordinator(context, timers, dependencies))))
+            Behaviors.<Command>setup(context ->
+                Behaviors.withTimers(
+                    timers -> new QueryCoordinator(context, timers, dependencies))))
         .onFailure(SupervisorStrategy.restart());
   }
 

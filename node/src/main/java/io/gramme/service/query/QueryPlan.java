@@ -65,17 +65,15 @@ public record QueryPlan(
    */
   static boolean needsOneOf(List<NodeId> nodes, Ring ring, BucketProperties bucket) {
     return IntStream.range(0, ring.partitions())
-        .anyMatch(
-            partition ->
-                ring.groups(partition, bucket.replicas()).stream()
-                    .allMatch(
-                        group -> {
-                          long others = group.stream().filter(it -> !nodes.contains(it)).count();
-                          return others
-                              < Math.min(
-                                  required(bucket, Quorum.DEFAULT, group.size()),
-                                  Quorum.QUORUM.among(group.size()));
-                        }));
+        .anyMatch(partition ->
+            ring.groups(partition, bucket.replicas()).stream()
+                .allMatch(group -> {
+                  long others = group.stream().filter(it -> !nodes.contains(it)).count();
+                  return others
+                      < Math.min(
+                          required(bucket, Quorum.DEFAULT, group.size()),
+                          Quorum.QUORUM.among(group.size()));
+                }));
   }
 
   /** The resolution that reads apply to stored siblings. */

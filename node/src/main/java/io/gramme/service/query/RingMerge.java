@@ -115,9 +115,8 @@ final class RingMerge {
       else
         empty.add(new PartitionMerge(List.of(partition), replicas, plan.asksAll(), nodes, after));
     }
-    groups.forEach(
-        (replicas, group) ->
-            empty.add(new PartitionMerge(group, replicas, plan.asksAll(), nodes, after)));
+    groups.forEach((replicas, group) ->
+        empty.add(new PartitionMerge(group, replicas, plan.asksAll(), nodes, after)));
     changed.addAll(empty);
   }
 

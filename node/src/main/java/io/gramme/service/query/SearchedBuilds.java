@@ -85,9 +85,8 @@ public record SearchedBuilds(
                     search, any, true, deadlineMillis, replyTo.narrow()),
             TIMEOUT,
             scheduler)
-        .handle(
-            (reply, failure) ->
-                reply instanceof ReplyBatch batch ? stateOf(batch) : State.UNREACHABLE)
+        .handle((reply, failure) ->
+            reply instanceof ReplyBatch batch ? stateOf(batch) : State.UNREACHABLE)
         .toCompletableFuture();
   }
 

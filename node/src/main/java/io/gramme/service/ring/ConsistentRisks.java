@@ -123,13 +123,11 @@ record ConsistentRisks(
   private List<Integer> losingMajority(BiPredicate<NodeId, Integer> lacksVote) {
     Set<NodeId> remaining = remaining();
     return IntStream.range(0, now.partitions())
-        .filter(
-            partition -> {
-              List<List<NodeId>> groups = groups(partition);
-              return losesMajority(
-                      groups.get(0), remaining, node -> lacksVote.test(node, partition))
-                  || losesMajority(groups.get(groups.size() - 1), remaining, node -> false);
-            })
+        .filter(partition -> {
+          List<List<NodeId>> groups = groups(partition);
+          return losesMajority(groups.get(0), remaining, node -> lacksVote.test(node, partition))
+              || losesMajority(groups.get(groups.size() - 1), remaining, node -> false);
+        })
         .boxed()
         .toList();
   }

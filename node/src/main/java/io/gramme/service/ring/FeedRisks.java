@@ -32,13 +32,12 @@ record FeedRisks(MembershipPlan plan, Map<Scope, Integer> feeds) {
   Optional<String> ofLeaving() {
     int leaving = membersOnlyIn(plan.current(), plan.target());
     return subject(replicas -> isMajority(leaving, replicas))
-        .map(
-            subject ->
-                "%s lose the logs of %s: their consumers receive 410 and resynchronize%s"
-                    .formatted(
-                        subject,
-                        leaving == 1 ? "a node" : leaving + " nodes",
-                        leaving == 1 ? "" : ". Remove one node per commit instead"));
+        .map(subject ->
+            "%s lose the logs of %s: their consumers receive 410 and resynchronize%s"
+                .formatted(
+                    subject,
+                    leaving == 1 ? "a node" : leaving + " nodes",
+                    leaving == 1 ? "" : ". Remove one node per commit instead"));
   }
 
   /** A consumer cannot prove that a node which joined in its absence still has its first log. */
@@ -46,11 +45,10 @@ record FeedRisks(MembershipPlan plan, Map<Scope, Integer> feeds) {
     int changing =
         membersOnlyIn(plan.current(), plan.target()) + membersOnlyIn(plan.target(), plan.current());
     return subject(replicas -> isMajority(changing, replicas))
-        .map(
-            subject ->
-                subject
-                    + " can return 410 to a consumer that pauses during this change for longer"
-                    + " than gramme.tombstones.reap-delay");
+        .map(subject ->
+            subject
+                + " can return 410 to a consumer that pauses during this change for longer"
+                + " than gramme.tombstones.reap-delay");
   }
 
   private Optional<PlanProblem> tooManyMembers() {
@@ -58,13 +56,12 @@ record FeedRisks(MembershipPlan plan, Map<Scope, Integer> feeds) {
     if (members <= Math.max(ChangeFeeds.MAX_MEMBERS, plan.current().members().size()))
       return Optional.empty();
     return subject(replicas -> true)
-        .map(
-            subject ->
-                new PlanProblem(
-                    PlanProblem.Kind.FEEDS,
-                    "%s need a ring of at most %d members, and this one would have %d: turn them off first"
-                        .formatted(subject, ChangeFeeds.MAX_MEMBERS, members),
-                    "cursors grow with each member, until the change feeds return 503"));
+        .map(subject ->
+            new PlanProblem(
+                PlanProblem.Kind.FEEDS,
+                "%s need a ring of at most %d members, and this one would have %d: turn them off first"
+                    .formatted(subject, ChangeFeeds.MAX_MEMBERS, members),
+                "cursors grow with each member, until the change feeds return 503"));
   }
 
   /** A ring with fewer members than replicas has fewer logs of a key. */

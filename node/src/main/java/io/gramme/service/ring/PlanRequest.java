@@ -33,14 +33,12 @@ record PlanRequest(RingKeeperClient keeper, NodeView view, SeedClient client) {
   private CompletionStage<Reply> ask(long endNanos) {
     return keeper
         .ask(RingProtocol.GetPlan::new)
-        .thenCompose(
-            reply ->
-                areRunning(newcomersIfAnyIsSilent(reply), endNanos - System.nanoTime())
-                    .thenCompose(
-                        areRunning ->
-                            areRunning
-                                ? pause().thenCompose(paused -> ask(endNanos))
-                                : CompletableFuture.completedStage(reply)));
+        .thenCompose(reply ->
+            areRunning(newcomersIfAnyIsSilent(reply), endNanos - System.nanoTime())
+                .thenCompose(areRunning ->
+                    areRunning
+                        ? pause().thenCompose(paused -> ask(endNanos))
+                        : CompletableFuture.completedStage(reply)));
   }
 
   private static List<NodeId> newcomersIfAnyIsSilent(Reply reply) {

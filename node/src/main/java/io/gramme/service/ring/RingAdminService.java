@@ -116,12 +116,11 @@ public final class RingAdminService implements RingAdmin {
   public CompletionStage<AdminResult> createRing(List<Endpoint> members) {
     return creator
         .createRing(members)
-        .thenApply(
-            result -> {
-              if (result instanceof AdminResult.Done)
-                dependencies.view().tls().ifPresent(NodeTls::onRingCreated);
-              return result;
-            })
+        .thenApply(result -> {
+          if (result instanceof AdminResult.Done)
+            dependencies.view().tls().ifPresent(NodeTls::onRingCreated);
+          return result;
+        })
         .thenCompose(this::opened)
         .thenCompose(result -> voting(result, members.size()));
   }
@@ -140,14 +139,13 @@ public final class RingAdminService implements RingAdmin {
     dependencies
         .withoutVote()
         .get()
-        .thenAccept(
-            all -> {
-              if (all.values().stream().filter(Set::isEmpty).count() >= members)
-                answer.complete(result);
-              else
-                CompletableFuture.delayedExecutor(ASK_EVERY.toMillis(), TimeUnit.MILLISECONDS)
-                    .execute(() -> askForVotes(members, answer, result));
-            });
+        .thenAccept(all -> {
+          if (all.values().stream().filter(Set::isEmpty).count() >= members)
+            answer.complete(result);
+          else
+            CompletableFuture.delayedExecutor(ASK_EVERY.toMillis(), TimeUnit.MILLISECONDS)
+                .execute(() -> askForVotes(members, answer, result));
+        });
   }
 
   /** Waits until the node of a new ring serves, so that the next command is not rejected. */
@@ -194,23 +192,21 @@ public final class RingAdminService implements RingAdmin {
   private CompletionStage<AdminResult> admit(Endpoint at, Function<NodeDescriptor, Change> change) {
     return creator
         .meet(at)
-        .thenCompose(
-            contact -> {
-              Optional<String> problem =
-                  RingCreationCheck.problem(contact, dependencies.view().writesFormat6());
-              if (problem.isPresent()) return done(AdminResult.refused(problem.get()));
-              NodeDescriptor newNode = contact.node().orElseThrow().descriptor();
-              var support = MemberSupport.of(newNode, contact.node().orElseThrow().formats());
-              return stageNewNode(change.apply(newNode), newNode, support);
-            });
+        .thenCompose(contact -> {
+          Optional<String> problem =
+              RingCreationCheck.problem(contact, dependencies.view().writesFormat6());
+          if (problem.isPresent()) return done(AdminResult.refused(problem.get()));
+          NodeDescriptor newNode = contact.node().orElseThrow().descriptor();
+          var support = MemberSupport.of(newNode, contact.node().orElseThrow().formats());
+          return stageNewNode(change.apply(newNode), newNode, support);
+        });
   }
 
   private CompletionStage<AdminResult> stageNewNode(
       Change change, NodeDescriptor newNode, MemberSupport support) {
     return keeper
-        .order(
-            (deadline, replyTo) ->
-                new RingProtocol.StageNewcomer(change, newNode, support, deadline, replyTo))
+        .order((deadline, replyTo) ->
+            new RingProtocol.StageNewcomer(change, newNode, support, deadline, replyTo))
         .thenCompose(reply -> withRisk(change, reply.result(staged -> staged("", change))));
   }
 
@@ -304,9 +300,8 @@ public final class RingAdminService implements RingAdmin {
             checks(),
             (reply, checks) ->
                 reply.outcome().map(outcome -> refusals(outcome, id, checks)).orElseGet(List::of))
-        .thenCompose(
-            reasons ->
-                reasons.isEmpty() ? commit(id, false) : done(new AdminResult.Refused(reasons)));
+        .thenCompose(reasons ->
+            reasons.isEmpty() ? commit(id, false) : done(new AdminResult.Refused(reasons)));
   }
 
   /** Empty unless buckets have a problem with this plan. The keeper states all other reasons. */
@@ -360,11 +355,10 @@ public final class RingAdminService implements RingAdmin {
     return dependencies
         .transfers()
         .pause(isPaused)
-        .thenApply(
-            isDone ->
-                isDone
-                    ? AdminResult.done(message)
-                    : new AdminResult.NoAnswer("the transfer service of this node"));
+        .thenApply(isDone ->
+            isDone
+                ? AdminResult.done(message)
+                : new AdminResult.NoAnswer("the transfer service of this node"));
   }
 
   @Override
@@ -375,12 +369,9 @@ public final class RingAdminService implements RingAdmin {
       return CompletableFuture.completedStage(AdminResult.refused(status.message()));
     return keeper
         .ask(RingProtocol.GetRingSnapshot::new)
-        .thenApply(
-            reply ->
-                reply.result(
-                    outcome ->
-                        RingSnapshot.of(((RingProtocol.SnapshotRead) outcome).snapshot())
-                            .document()));
+        .thenApply(reply ->
+            reply.result(outcome ->
+                RingSnapshot.of(((RingProtocol.SnapshotRead) outcome).snapshot()).document()));
   }
 
   @Override

@@ -35,9 +35,8 @@ record RingCreator(
   CompletionStage<RingCreationCheck.Contact> meet(Endpoint at) {
     return client
         .meet(at)
-        .thenApply(
-            answer ->
-                new RingCreationCheck.Contact(at, answer, client.certificateProblem(at.value())));
+        .thenApply(answer ->
+            new RingCreationCheck.Contact(at, answer, client.certificateProblem(at.value())));
   }
 
   private CompletionStage<AdminResult> createRing(RingCreationCheck check) {
@@ -46,12 +45,11 @@ record RingCreator(
     List<NodeDescriptor> descriptors = check.descriptors();
     return keeper
         .ask(replyTo -> new RingProtocol.CreateRing(descriptors, partitions, replicas, replyTo))
-        .thenCompose(
-            reply ->
-                reply.outcome().filter(RingProtocol.RingAdopted.class::isInstance).isPresent()
-                    ? sendRing(descriptors)
-                    : CompletableFuture.completedStage(
-                        reply.result(other -> created(List.of(), List.of()))));
+        .thenCompose(reply ->
+            reply.outcome().filter(RingProtocol.RingAdopted.class::isInstance).isPresent()
+                ? sendRing(descriptors)
+                : CompletableFuture.completedStage(
+                    reply.result(other -> created(List.of(), List.of()))));
   }
 
   /** Gossip would also distribute the ring, but the operator sees the result of this request. */
@@ -60,17 +58,16 @@ record RingCreator(
         descriptors.stream().filter(each -> !each.id().equals(self)).toList();
     return keeper
         .ask(RingProtocol.GetRingSnapshot::new)
-        .thenCompose(
-            reply -> {
-              Optional<byte[]> snapshot =
-                  reply
-                      .outcome()
-                      .filter(RingProtocol.SnapshotRead.class::isInstance)
-                      .map(outcome -> ((RingProtocol.SnapshotRead) outcome).snapshot());
-              List<CompletionStage<Boolean>> accepted = new ArrayList<>();
-              for (NodeDescriptor each : others) accepted.add(sendTo(each, snapshot));
-              return all(accepted);
-            })
+        .thenCompose(reply -> {
+          Optional<byte[]> snapshot =
+              reply
+                  .outcome()
+                  .filter(RingProtocol.SnapshotRead.class::isInstance)
+                  .map(outcome -> ((RingProtocol.SnapshotRead) outcome).snapshot());
+          List<CompletionStage<Boolean>> accepted = new ArrayList<>();
+          for (NodeDescriptor each : others) accepted.add(sendTo(each, snapshot));
+          return all(accepted);
+        })
         .thenApply(accepted -> new AdminResult.Done(created(others, accepted)));
   }
 

@@ -26,13 +26,12 @@ record RingJoiner(
     if (view.ring().isPresent()) return meet(seed);
     return seeds
         .ringSnapshot(seed.value())
-        .thenCompose(
-            bytes ->
-                bytes
-                    .map(RingSnapshot::of)
-                    .filter(snapshot -> snapshot.contains(self.id()))
-                    .map(snapshot -> takePlace(seed, snapshot))
-                    .orElseGet(() -> stage(seed)));
+        .thenCompose(bytes ->
+            bytes
+                .map(RingSnapshot::of)
+                .filter(snapshot -> snapshot.contains(self.id()))
+                .map(snapshot -> takePlace(seed, snapshot))
+                .orElseGet(() -> stage(seed)));
   }
 
   /** This node is a member with an empty disk, unless another process has its id. */
@@ -41,18 +40,17 @@ record RingJoiner(
         snapshot.delta().addresses().of(self.id()).map(NodeAddress::http).orElse(self.http());
     return seeds
         .identify(last)
-        .thenCompose(
-            running -> {
-              if (running.filter(this::isOtherWithOwnId).isPresent())
-                return CompletableFuture.completedStage(
-                    AdminResult.refused(
-                        "node %s is already a member of the ring, at %s: set a different gramme.node.id"
-                            .formatted(self.id(), last)));
-              String done = "node " + self.id() + " takes its place in the ring of " + seed;
-              return keeper
-                  .ask(replyTo -> new RingProtocol.Adopt(snapshot.toBytes(), replyTo))
-                  .thenApply(reply -> reply.result(adopted -> new Confirmation(done)));
-            });
+        .thenCompose(running -> {
+          if (running.filter(this::isOtherWithOwnId).isPresent())
+            return CompletableFuture.completedStage(
+                AdminResult.refused(
+                    "node %s is already a member of the ring, at %s: set a different gramme.node.id"
+                        .formatted(self.id(), last)));
+          String done = "node " + self.id() + " takes its place in the ring of " + seed;
+          return keeper
+              .ask(replyTo -> new RingProtocol.Adopt(snapshot.toBytes(), replyTo))
+              .thenApply(reply -> reply.result(adopted -> new Confirmation(done)));
+        });
   }
 
   private boolean isOtherWithOwnId(NodeDescriptor node) {
@@ -62,28 +60,25 @@ record RingJoiner(
   private CompletionStage<AdminResult> stage(Endpoint seed) {
     return seeds
         .stage(seed.value(), new Change.Join(self.member()), self)
-        .thenApply(
-            reply -> {
-              if (reply instanceof SeedClient.Refused refused)
-                return AdminResult.refused(refused.message());
-              if (!(reply instanceof SeedClient.Staged))
-                return new AdminResult.NoAnswer("the node at " + seed);
-              view.reports().publishWaitingFor(staged(seed) + ", and not committed yet");
-              return new AdminResult.Done(
-                  new Confirmation(staged(seed) + "; " + RingAdminService.NEXT));
-            });
+        .thenApply(reply -> {
+          if (reply instanceof SeedClient.Refused refused)
+            return AdminResult.refused(refused.message());
+          if (!(reply instanceof SeedClient.Staged))
+            return new AdminResult.NoAnswer("the node at " + seed);
+          view.reports().publishWaitingFor(staged(seed) + ", and not committed yet");
+          return new AdminResult.Done(
+              new Confirmation(staged(seed) + "; " + RingAdminService.NEXT));
+        });
   }
 
   private CompletionStage<AdminResult> joinAgain(Endpoint seed) {
     RingIdentity ring = view.state().identity();
     return seeds
         .ringSnapshot(seed.value())
-        .thenCompose(
-            bytes ->
-                bytes.isEmpty()
-                    ? CompletableFuture.completedStage(
-                        new AdminResult.NoAnswer("a member at " + seed))
-                    : rejoin.begin(self.id(), ring, bytes.get()));
+        .thenCompose(bytes ->
+            bytes.isEmpty()
+                ? CompletableFuture.completedStage(new AdminResult.NoAnswer("a member at " + seed))
+                : rejoin.begin(self.id(), ring, bytes.get()));
   }
 
   /** A member can use a seed only to find an unreachable member of its own ring. */
@@ -93,11 +88,10 @@ record RingJoiner(
             AdminResult.refused("node " + self.id() + " is in a ring already"));
     return seeds
         .identify(seed.value())
-        .thenCompose(
-            descriptor -> {
-              Optional<NodeDescriptor> peer = descriptor.filter(this::isUnreachable);
-              return peer.isEmpty() ? refused : meet(seed, peer.get(), refused);
-            });
+        .thenCompose(descriptor -> {
+          Optional<NodeDescriptor> peer = descriptor.filter(this::isUnreachable);
+          return peer.isEmpty() ? refused : meet(seed, peer.get(), refused);
+        });
   }
 
   private boolean isUnreachable(NodeDescriptor peer) {
@@ -108,14 +102,12 @@ record RingJoiner(
       Endpoint seed, NodeDescriptor member, CompletionStage<AdminResult> otherwise) {
     return seeds
         .ringSnapshot(seed.value())
-        .thenCompose(
-            snapshot ->
-                snapshot.isEmpty()
-                    ? otherwise
-                    : keeper
-                        .ask(
-                            replyTo -> new RingProtocol.MeetMember(member, snapshot.get(), replyTo))
-                        .thenApply(reply -> reply.result(known -> foundMember(member))));
+        .thenCompose(snapshot ->
+            snapshot.isEmpty()
+                ? otherwise
+                : keeper
+                    .ask(replyTo -> new RingProtocol.MeetMember(member, snapshot.get(), replyTo))
+                    .thenApply(reply -> reply.result(known -> foundMember(member))));
   }
 
   private Confirmation foundMember(NodeDescriptor member) {

@@ -105,14 +105,12 @@ public final class AccessService implements Access {
     if (!view.isAccessKnown()) return done(new Unavailable());
     return credentials
         .check(catalog(), name, secret, address)
-        .handle(
-            (result, failure) -> {
-              if (failure != null || result == CredentialCheck.Result.BUSY)
-                return new Unavailable();
-              return result == CredentialCheck.Result.ACCEPTED
-                  ? certified(name, address)
-                  : new Rejected();
-            });
+        .handle((result, failure) -> {
+          if (failure != null || result == CredentialCheck.Result.BUSY) return new Unavailable();
+          return result == CredentialCheck.Result.ACCEPTED
+              ? certified(name, address)
+              : new Rejected();
+        });
   }
 
   @Override
@@ -263,11 +261,10 @@ public final class AccessService implements Access {
             TIMEOUT,
             scheduler)
         .handle((outcome, failure) -> result(outcome, shown))
-        .thenApply(
-            result ->
-                result instanceof AdminResult.Done
-                    ? lostLogin(change, success).map(AdminResult::refused).orElse(result)
-                    : result);
+        .thenApply(result ->
+            result instanceof AdminResult.Done
+                ? lostLogin(change, success).map(AdminResult::refused).orElse(result)
+                : result);
   }
 
   /**
@@ -280,15 +277,13 @@ public final class AccessService implements Access {
     if (change instanceof AccessChange.AddUser)
       return user.filter(User::isConflicting)
           .map(it -> AccessChange.conflicting(it.name()).reason());
-    return user.filter(
-            it ->
-                change instanceof AccessChange.AddSecret added
-                    && !it.secrets().contains(added.secret()))
-        .map(
-            it ->
-                "another command has changed the secrets of "
-                    + it.name()
-                    + " meanwhile, and this secret is not valid");
+    return user.filter(it ->
+            change instanceof AccessChange.AddSecret added
+                && !it.secrets().contains(added.secret()))
+        .map(it ->
+            "another command has changed the secrets of "
+                + it.name()
+                + " meanwhile, and this secret is not valid");
   }
 
   /** The result for the operator. There is no outcome after a timeout. */

@@ -58,10 +58,9 @@ public final class RingKeyService implements RingKeyAdmin {
   @Override
   public AdminResult authorities() {
     return tls.<AdminResult>map(it -> new AdminResult.Done(it.certificates().trusted()))
-        .orElseGet(
-            () ->
-                AdminResult.refused(
-                    "this node has no certificate, so its clients use http and need no CA"));
+        .orElseGet(() ->
+            AdminResult.refused(
+                "this node has no certificate, so its clients use http and need no CA"));
   }
 
   @Override
@@ -78,11 +77,10 @@ public final class RingKeyService implements RingKeyAdmin {
   public AdminResult enrolled() {
     return parts
         .map(it -> it.tokens().enrolled())
-        .orElseGet(
-            () ->
-                AdminResult.refused(
-                    "no node can enrol at this one, because it has no ring key. Name the nodes:"
-                        + " create HOST:PORT..."));
+        .orElseGet(() ->
+            AdminResult.refused(
+                "no node can enrol at this one, because it has no ring key. Name the nodes:"
+                    + " create HOST:PORT..."));
   }
 
   @Override

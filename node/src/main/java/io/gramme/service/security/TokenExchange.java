@@ -181,11 +181,10 @@ final class TokenExchange {
     // A member needs the seed only if its peers have moved, and refuses otherwise. They can also
     // give an empty node its ring first.
     return ring.join(seed)
-        .thenCompose(
-            result ->
-                isMember() && !(result instanceof AdminResult.Done)
-                    ? completedStage(AdminResult.done(id + " has the key of its ring."))
-                    : completedStage(result));
+        .thenCompose(result ->
+            isMember() && !(result instanceof AdminResult.Done)
+                ? completedStage(AdminResult.done(id + " has the key of its ring."))
+                : completedStage(result));
   }
 
   private boolean isMember() {

@@ -56,11 +56,10 @@ record AntiEntropyReport(NodeView view, Collection<String> repairReasons) {
   private static Admission admission(AdmissionView now) {
     Map<String, Queue> work = new TreeMap<>();
     now.queues()
-        .forEach(
-            (kind, queue) ->
-                work.put(
-                    kind.name().toLowerCase(Locale.ROOT),
-                    new Queue(queue.waiting(), queue.granted(), queue.refused())));
+        .forEach((kind, queue) ->
+            work.put(
+                kind.name().toLowerCase(Locale.ROOT),
+                new Queue(queue.waiting(), queue.granted(), queue.refused())));
     String reason = now.reason().toString().toLowerCase(Locale.ROOT);
     return new Admission(now.rate(), reason, now.throttledFor().toSeconds(), work);
   }

@@ -275,10 +275,9 @@ public final class NodeAdmin implements Admin {
   public List<MemberStatus> members() {
     List<MemberStatus> members = new ArrayList<>();
     view.ring()
-        .ifPresent(
-            ring -> {
-              for (NodeId id : new TreeSet<>(ring.participants())) members.add(describe(ring, id));
-            });
+        .ifPresent(ring -> {
+          for (NodeId id : new TreeSet<>(ring.participants())) members.add(describe(ring, id));
+        });
     return members;
   }
 
@@ -384,17 +383,16 @@ public final class NodeAdmin implements Admin {
 
   private NodeSelf.Cluster cluster() {
     return view.self()
-        .map(
-            self ->
-                new NodeSelf.Cluster(
-                    Optional.of(self.address()),
-                    Optional.of(self.clusterId()),
-                    Optional.of(self.clusterSize()),
-                    Optional.of(self.downAddresses().stream().sorted().toList()),
-                    Optional.of(self.mark().stored()),
-                    Optional.of(self.mark().agreed()),
-                    Optional.of(self.isEmptied()),
-                    Optional.of(self.syncMark()).filter(it -> it > 0)))
+        .map(self ->
+            new NodeSelf.Cluster(
+                Optional.of(self.address()),
+                Optional.of(self.clusterId()),
+                Optional.of(self.clusterSize()),
+                Optional.of(self.downAddresses().stream().sorted().toList()),
+                Optional.of(self.mark().stored()),
+                Optional.of(self.mark().agreed()),
+                Optional.of(self.isEmptied()),
+                Optional.of(self.syncMark()).filter(it -> it > 0)))
         .orElse(NodeSelf.Cluster.NONE);
   }
 }

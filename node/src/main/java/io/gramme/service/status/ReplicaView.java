@@ -45,11 +45,10 @@ public record ReplicaView(
             replyTo -> new VnodeProtocol.Get(0, partition, key, deadlineMillis(), replyTo),
             TIMEOUT,
             scheduler)
-        .handle(
-            (reply, failure) ->
-                failure == null
-                    ? replica(partition, preference, reply)
-                    : new Replica.Unread(partition, preference, "no answer"));
+        .handle((reply, failure) ->
+            failure == null
+                ? replica(partition, preference, reply)
+                : new Replica.Unread(partition, preference, "no answer"));
   }
 
   private long deadlineMillis() {

@@ -52,16 +52,15 @@ public record RingReport(NodeView view) {
   private List<RingStatus.Share> shares(Ring ring) {
     Map<NodeId, Double> ideal = ring.version().claim().ideal();
     return ring.version().members().stream()
-        .map(
-            member ->
-                new RingStatus.Share(
-                    member.id().value(),
-                    member.capacity(),
-                    member.zone(),
-                    http(member.id()),
-                    ring.partitionsOf(member.id()).size(),
-                    rounded(ideal.get(member.id())),
-                    recipient(member.id())))
+        .map(member ->
+            new RingStatus.Share(
+                member.id().value(),
+                member.capacity(),
+                member.zone(),
+                http(member.id()),
+                ring.partitionsOf(member.id()).size(),
+                rounded(ideal.get(member.id())),
+                recipient(member.id())))
         .toList();
   }
 
@@ -70,15 +69,14 @@ public record RingReport(NodeView view) {
     Set<RingId> superseded =
         state.superseded().stream().map(RingVersion::id).collect(Collectors.toSet());
     return state.versions().stream()
-        .map(
-            version ->
-                new RingStatus.Version(
-                    version.epoch(),
-                    version.id().hex(),
-                    version.author().value(),
-                    version.time(),
-                    ids(version),
-                    superseded.contains(version.id())))
+        .map(version ->
+            new RingStatus.Version(
+                version.epoch(),
+                version.id().hex(),
+                version.author().value(),
+                version.time(),
+                ids(version),
+                superseded.contains(version.id())))
         .toList();
   }
 
@@ -100,14 +98,13 @@ public record RingReport(NodeView view) {
   public StagedList staged() {
     return new StagedList(
         view.state().staged().changes().values().stream()
-            .map(
-                each ->
-                    new StagedList.Change(
-                        each.change().subject().value(),
-                        each.change().kind(),
-                        each.change().toString(),
-                        each.time().author().value(),
-                        each.time().time()))
+            .map(each ->
+                new StagedList.Change(
+                    each.change().subject().value(),
+                    each.change().kind(),
+                    each.change().toString(),
+                    each.time().author().value(),
+                    each.time().time()))
             .toList());
   }
 

@@ -71,18 +71,16 @@ public final class HeldReads {
   private void hold(Reading reading, Runnable respond, Consumer<WriteFailure> refusal) {
     var unused =
         CompletableFuture.allOf(reading.syncs.toArray(CompletableFuture<?>[]::new))
-            .handle(
-                (synced, failure) -> {
-                  release(reading.resultBytes());
-                  if (failure == null) respond.run();
-                  else refusal.accept(WriteFailure.FAILED);
-                  return true;
-                })
-            .exceptionally(
-                thrown -> {
-                  LOG.error("The receiver of a read threw", thrown);
-                  return false;
-                });
+            .handle((synced, failure) -> {
+              release(reading.resultBytes());
+              if (failure == null) respond.run();
+              else refusal.accept(WriteFailure.FAILED);
+              return true;
+            })
+            .exceptionally(thrown -> {
+              LOG.error("The receiver of a read threw", thrown);
+              return false;
+            });
   }
 
   /** The read of this thread has visited a value. */

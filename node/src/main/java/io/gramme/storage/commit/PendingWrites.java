@@ -100,11 +100,10 @@ final class PendingWrites {
     Comparator<Blob> order = isBackward ? Comparator.reverseOrder() : Comparator.naturalOrder();
     TreeMap<Blob, Pending> waiting = new TreeMap<>(order);
     if (!latest.isEmpty())
-      latest.forEach(
-          (key, pending) -> {
-            if (Arrays.compareUnsigned(key.bytes(), from) >= 0
-                && Arrays.compareUnsigned(key.bytes(), to) < 0) waiting.put(key, pending);
-          });
+      latest.forEach((key, pending) -> {
+        if (Arrays.compareUnsigned(key.bytes(), from) >= 0
+            && Arrays.compareUnsigned(key.bytes(), to) < 0) waiting.put(key, pending);
+      });
     Merge merge = new Merge(waiting, visitor);
     if (isBackward) engine.scanBackward(from, to, merge);
     else engine.scan(from, to, merge);

@@ -39,14 +39,13 @@ final class CompactionThread {
 
   static synchronized DB openFirst(Opening opening) throws IOException {
     FutureTask<DB> task =
-        new FutureTask<>(
-            () -> {
-              DB database = opening.open();
-              NativeFields.lookUp(database);
-              ensureStarted(database);
-              NativeThreads.lowerPriority(NAME);
-              return database;
-            });
+        new FutureTask<>(() -> {
+          DB database = opening.open();
+          NativeFields.lookUp(database);
+          ensureStarted(database);
+          NativeThreads.lowerPriority(NAME);
+          return database;
+        });
     new Thread(task, NAME).start();
     DB database = resultOf(task);
     isStarted = true;

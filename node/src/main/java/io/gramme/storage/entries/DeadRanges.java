@@ -84,14 +84,13 @@ public final class DeadRanges {
 
   /** Subtracts compacted ranges. The next {@link #write} stores the result. */
   public synchronized void subtract(Map<Blob, DeadRange> compacted) {
-    compacted.forEach(
-        (section, gone) -> {
-          DeadRange now = ranges.remove(section);
-          if (now.bytes() > gone.bytes())
-            ranges.put(section, new DeadRange(now.keys(), now.bytes() - gone.bytes()));
-          bytes -= gone.bytes();
-          unstored.add(section);
-        });
+    compacted.forEach((section, gone) -> {
+      DeadRange now = ranges.remove(section);
+      if (now.bytes() > gone.bytes())
+        ranges.put(section, new DeadRange(now.keys(), now.bytes() - gone.bytes()));
+      bytes -= gone.bytes();
+      unstored.add(section);
+    });
   }
 
   /** The size of all ranges. The call never waits. */

@@ -117,13 +117,12 @@ final class JournalIndex {
 
   private List<EntryChange> missing() {
     List<EntryChange> missing = new ArrayList<>();
-    lastEvents.forEach(
-        (actor, last) -> {
-          if (counters.getOrDefault(actor, 0L) < last)
-            missing.add(
-                new EntryChange.Put(
-                    key(actor, 0, 0), ByteWriter.growing(8).writeLong(last).toByteArray()));
-        });
+    lastEvents.forEach((actor, last) -> {
+      if (counters.getOrDefault(actor, 0L) < last)
+        missing.add(
+            new EntryChange.Put(
+                key(actor, 0, 0), ByteWriter.growing(8).writeLong(last).toByteArray()));
+    });
     int end = Math.max(greatest(names), Math.max(greatest(lastEvents), greatest(counters)));
     for (int actor = FIRST_ACTOR; actor <= end; actor++) {
       String name = names.getOrDefault(actor, "lost-" + actor);

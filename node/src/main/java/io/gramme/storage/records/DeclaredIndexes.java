@@ -194,11 +194,10 @@ public final class DeclaredIndexes {
       wanted.compareAndSet(next, Optional.empty());
     }
     nextBuild()
-        .ifPresent(
-            turn -> {
-              lastTurn = turn.getKey();
-              if (turn.getValue().run(slice)) end(turn.getKey());
-            });
+        .ifPresent(turn -> {
+          lastTurn = turn.getKey();
+          if (turn.getValue().run(slice)) end(turn.getKey());
+        });
     return nextPartition().isEmpty();
   }
 

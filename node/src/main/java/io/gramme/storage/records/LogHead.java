@@ -70,13 +70,12 @@ record LogHead(long id, long permit, int validFrom, LogPosition trimmed, Refill 
   /** Reads what {@link #toChange} wrote. Throws like {@link LogKeys#decoded}. */
   static LogHead of(byte[] key, byte[] value) {
     ByteReader in = ChecksummedValue.read(key, value);
-    return LogKeys.decoded(
-        () ->
-            new LogHead(
-                in.readLong(),
-                in.readLong(),
-                in.readInt(),
-                LogKeys.readPosition(in),
-                in.readEnum(Refill.values())));
+    return LogKeys.decoded(() ->
+        new LogHead(
+            in.readLong(),
+            in.readLong(),
+            in.readInt(),
+            LogKeys.readPosition(in),
+            in.readEnum(Refill.values())));
   }
 }

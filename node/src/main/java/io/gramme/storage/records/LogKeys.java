@@ -85,13 +85,12 @@ record LogKeys(long id) {
 
   /** Reads what {@link #put} wrote. */
   static LogPage.Entry entry(byte[] key, byte[] value) {
-    return decoded(
-        () -> {
-          ByteReader content = ChecksummedValue.read(key, value);
-          ByteReader place = afterPrefix(key);
-          place.readLong();
-          return new LogPage.Entry(readPosition(place), content.readLong(), content.readRest());
-        });
+    return decoded(() -> {
+      ByteReader content = ChecksummedValue.read(key, value);
+      ByteReader place = afterPrefix(key);
+      place.readLong();
+      return new LogPage.Entry(readPosition(place), content.readLong(), content.readRest());
+    });
   }
 
   static ByteWriter writePosition(ByteWriter out, LogPosition position) {

@@ -174,10 +174,9 @@ final class PartitionTrees {
 
   SortedMap<Integer, Long> roots() {
     SortedMap<Integer, Long> roots = new TreeMap<>();
-    trees.forEach(
-        (replicas, tree) -> {
-          if (tree.root() != 0) roots.put(replicas, tree.root());
-        });
+    trees.forEach((replicas, tree) -> {
+      if (tree.root() != 0) roots.put(replicas, tree.root());
+    });
     return roots;
   }
 

@@ -102,10 +102,9 @@ public final class RecordCursor {
 
   private static NodeId targetOf(byte[] key) {
     return HintKey.targetOf(EntryKind.HINT, key)
-        .orElseThrow(
-            () ->
-                new StoreDamagedException(
-                    "a hint without a target at " + HexFormat.of().formatHex(key)));
+        .orElseThrow(() ->
+            new StoreDamagedException(
+                "a hint without a target at " + HexFormat.of().formatHex(key)));
   }
 
   /** The next item; empty after the last one. */

@@ -283,11 +283,10 @@ public final class Store {
     ensureValid();
     if (tombstonesCounted) return tombstones;
     long[] counted = {0};
-    reading(
-        () -> {
-          entries.forEach(EntryKind.TOMBSTONE, (key, value) -> ++counted[0] > 0);
-          return true;
-        });
+    reading(() -> {
+      entries.forEach(EntryKind.TOMBSTONE, (key, value) -> ++counted[0] > 0);
+      return true;
+    });
     tombstones = counted[0];
     tombstonesCounted = true;
     return tombstones;
@@ -527,12 +526,11 @@ public final class Store {
     long counted = reading(() -> writer.approximateBytes(from, to));
     if (counted > 0) return counted;
     long[] bytes = {0};
-    return reading(
-        () -> {
-          writer.scan(
-              from, to, (key, value) -> (bytes[0] += key.length + value.length) < MAX_TOTAL_BYTES);
-          return bytes[0];
-        });
+    return reading(() -> {
+      writer.scan(
+          from, to, (key, value) -> (bytes[0] += key.length + value.length) < MAX_TOTAL_BYTES);
+      return bytes[0];
+    });
   }
 
   private void scan(byte[] from, byte[] to, RecordVisitor visitor) {
@@ -540,18 +538,16 @@ public final class Store {
   }
 
   private void scan(byte[] from, byte[] to, boolean isBackward, RecordVisitor visitor) {
-    reading(
-        () -> {
-          writer.scan(
-              from,
-              to,
-              isBackward,
-              (key, value) ->
-                  visitor.visit(
-                      PartitionEntries.decodedKey(key),
-                      PartitionEntries.decodedRecord(key, value)));
-          return true;
-        });
+    reading(() -> {
+      writer.scan(
+          from,
+          to,
+          isBackward,
+          (key, value) ->
+              visitor.visit(
+                  PartitionEntries.decodedKey(key), PartitionEntries.decodedRecord(key, value)));
+      return true;
+    });
   }
 
   private <T> T reading(Supplier<T> read) {

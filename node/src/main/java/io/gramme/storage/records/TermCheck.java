@@ -63,11 +63,10 @@ final class TermCheck {
       Consumer<EntryChange.Put> action) {
     SortedMap<IndexTerm, Long> terms = node.of(key, record.siblings());
     if (!terms.isEmpty()) workBytes += record.siblings().memoryBytes();
-    terms.forEach(
-        (term, value) -> {
-          if (!isSelected.test(term.index())) return;
-          workBytes += RecordTerms.storedBytes(key, term);
-          action.accept(new TermKey(entries.partition(), key, term).holding(value));
-        });
+    terms.forEach((term, value) -> {
+      if (!isSelected.test(term.index())) return;
+      workBytes += RecordTerms.storedBytes(key, term);
+      action.accept(new TermKey(entries.partition(), key, term).holding(value));
+    });
   }
 }

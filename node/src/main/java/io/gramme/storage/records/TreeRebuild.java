@@ -64,13 +64,12 @@ final class TreeRebuild {
   }
 
   private void countRecords() {
-    forEachRecord(
-        (key, record) -> {
-          EntryDigest digest = EntryDigest.of(key, record.siblings());
-          of(trees, record.policy().replicas()).replace(digest.keyHash(), 0, digest.digest());
-          TimeIndexKey.ofTombstone(entries.partition(), key, record).ifPresent(this::addTimeIndex);
-          TimeIndexKey.ofExpiry(entries.partition(), key, record).ifPresent(this::addTimeIndex);
-        });
+    forEachRecord((key, record) -> {
+      EntryDigest digest = EntryDigest.of(key, record.siblings());
+      of(trees, record.policy().replicas()).replace(digest.keyHash(), 0, digest.digest());
+      TimeIndexKey.ofTombstone(entries.partition(), key, record).ifPresent(this::addTimeIndex);
+      TimeIndexKey.ofExpiry(entries.partition(), key, record).ifPresent(this::addTimeIndex);
+    });
   }
 
   private void addTimeIndex(TimeIndexKey indexKey) {
@@ -94,11 +93,10 @@ final class TreeRebuild {
   private Map<Integer, Set<TreeNode>> differingLeaves() {
     Map<Integer, Set<TreeNode>> differing = new TreeMap<>();
     indexed.keySet().forEach(replicas -> of(trees, replicas));
-    trees.forEach(
-        (replicas, tree) -> {
-          Set<TreeNode> leaves = Set.copyOf(tree.differences(of(indexed, replicas)));
-          if (!leaves.isEmpty()) differing.put(replicas, leaves);
-        });
+    trees.forEach((replicas, tree) -> {
+      Set<TreeNode> leaves = Set.copyOf(tree.differences(of(indexed, replicas)));
+      if (!leaves.isEmpty()) differing.put(replicas, leaves);
+    });
     return differing;
   }
 
@@ -112,20 +110,19 @@ final class TreeRebuild {
             change(new EntryChange.Delete(key));
           return true;
         });
-    forEachRecord(
-        (key, record) -> {
-          EntryDigest digest = EntryDigest.of(key, record.siblings());
-          int replicas = record.policy().replicas();
-          if (!isAmong(differing, replicas, digest.keyHash())) return;
-          byte[] at = new IndexKey(entries.partition(), replicas, digest.keyHash(), key).toBytes();
-          boolean isCorrect =
-              entries
-                  .writer()
-                  .get(at)
-                  .filter(value -> PartitionEntries.digestOrAbsent(at, value) == digest.digest())
-                  .isPresent();
-          if (!isCorrect) change(ChecksummedValue.ofLong(digest.digest()).under(at));
-        });
+    forEachRecord((key, record) -> {
+      EntryDigest digest = EntryDigest.of(key, record.siblings());
+      int replicas = record.policy().replicas();
+      if (!isAmong(differing, replicas, digest.keyHash())) return;
+      byte[] at = new IndexKey(entries.partition(), replicas, digest.keyHash(), key).toBytes();
+      boolean isCorrect =
+          entries
+              .writer()
+              .get(at)
+              .filter(value -> PartitionEntries.digestOrAbsent(at, value) == digest.digest())
+              .isPresent();
+      if (!isCorrect) change(ChecksummedValue.ofLong(digest.digest()).under(at));
+    });
   }
 
   /**
@@ -169,11 +166,10 @@ final class TreeRebuild {
             return true;
           });
     }
-    forEachRecord(
-        (key, record) -> {
-          repairMissing(TimeIndexKey.ofTombstone(entries.partition(), key, record));
-          repairMissing(TimeIndexKey.ofExpiry(entries.partition(), key, record));
-        });
+    forEachRecord((key, record) -> {
+      repairMissing(TimeIndexKey.ofTombstone(entries.partition(), key, record));
+      repairMissing(TimeIndexKey.ofExpiry(entries.partition(), key, record));
+    });
   }
 
   private void repairMissing(Optional<TimeIndexKey> required) {

@@ -68,11 +68,10 @@ class AccessEntriesProperties {
       entries
           .catalog()
           .user("shop")
-          .ifPresent(
-              user -> {
-                for (Permission each : Permission.values())
-                  if (entries.catalog().allows(user, each, on)) allowed.add(each);
-              });
+          .ifPresent(user -> {
+            for (Permission each : Permission.values())
+              if (entries.catalog().allows(user, each, on)) allowed.add(each);
+          });
       return allowed;
     }
   }

@@ -307,11 +307,10 @@ class AccessKeeperTest {
   private void startBob() {
 
     kit.spawn(
-        Behaviors.<CatalogKeeper.Command>receiveMessage(
-            message -> {
-              received.add(message);
-              return Behaviors.same();
-            }),
+        Behaviors.<CatalogKeeper.Command>receiveMessage(message -> {
+          received.add(message);
+          return Behaviors.same();
+        }),
         AccessKeeper.PATH);
   }
 

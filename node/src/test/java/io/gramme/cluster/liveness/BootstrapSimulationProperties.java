@@ -250,13 +250,12 @@ class BootstrapSimulationProperties {
     @Override
     public void join(List<String> addresses) {
       String address = addresses.get(world.random.nextInt(addresses.size()));
-      later(
-          () ->
-              world.processes.stream()
-                  .filter(peer -> peer.address().equals(address) && process.sees(peer))
-                  .findFirst()
-                  .flatMap(peer -> peer.cluster)
-                  .ifPresent(this::enter));
+      later(() ->
+          world.processes.stream()
+              .filter(peer -> peer.address().equals(address) && process.sees(peer))
+              .findFirst()
+              .flatMap(peer -> peer.cluster)
+              .ifPresent(this::enter));
     }
 
     @Override

@@ -62,9 +62,8 @@ final class MemoryDisk implements OwnDisk {
   void place(NodeId... members) {
     primaries =
         IntStream.range(0, members.length)
-            .mapToObj(
-                i ->
-                    IntStream.range(i, i + 3).mapToObj(at -> members[at % members.length]).toList())
+            .mapToObj(i ->
+                IntStream.range(i, i + 3).mapToObj(at -> members[at % members.length]).toList())
             .toList();
   }
 

@@ -64,11 +64,10 @@ class PeerMonitorTest {
     await().until(() -> probes.size() == 1);
     probes.element().complete(Optional.empty());
     await()
-        .untilAsserted(
-            () -> {
-              ann.tell(new PeerMonitor.ProbeReceived(BOB));
-              assertThat(probes).hasSize(2);
-            });
+        .untilAsserted(() -> {
+          ann.tell(new PeerMonitor.ProbeReceived(BOB));
+          assertThat(probes).hasSize(2);
+        });
   }
 
   @Test
@@ -78,11 +77,10 @@ class PeerMonitorTest {
     await().until(() -> probes.size() == 1);
     probes.element().completeExceptionally(new IllegalStateException("no such host"));
     await()
-        .untilAsserted(
-            () -> {
-              ann.tell(new PeerMonitor.ProbeReceived(BOB));
-              assertThat(probes).hasSize(2);
-            });
+        .untilAsserted(() -> {
+          ann.tell(new PeerMonitor.ProbeReceived(BOB));
+          assertThat(probes).hasSize(2);
+        });
   }
 
   @Test

@@ -63,11 +63,10 @@ class PekkoClusterTest {
     await()
         .atMost(Duration.ofMinutes(1))
         .pollInterval(Duration.ofMillis(200))
-        .until(
-            () -> {
-              for (ActorTestKit kit : kits) new PekkoCluster(kit.system()).spreadChange(false, 0);
-              return condition.call();
-            });
+        .until(() -> {
+          for (ActorTestKit kit : kits) new PekkoCluster(kit.system()).spreadChange(false, 0);
+          return condition.call();
+        });
   }
 
   private Set<ClusterReport> reports(String address, long startCount) {

@@ -82,21 +82,19 @@ class QuarantineTest {
       AtomicInteger received = new AtomicInteger();
       ActorRef<String> local =
           wiped.spawn(
-              Behaviors.receiveMessage(
-                  message -> {
-                    received.incrementAndGet();
-                    return Behaviors.same();
-                  }));
+              Behaviors.receiveMessage(message -> {
+                received.incrementAndGet();
+                return Behaviors.same();
+              }));
       ActorRef<String> remote =
           ActorRefResolver.get(ann.system())
               .resolveActorRef(ActorRefResolver.get(wiped.system()).toSerializationFormat(local));
       await()
           .atMost(TIMEOUT)
-          .until(
-              () -> {
-                remote.tell("gossip");
-                return received.get() > 0;
-              });
+          .until(() -> {
+            remote.tell("gossip");
+            return received.get() > 0;
+          });
     } finally {
       wiped.shutdownTestKit();
     }

@@ -30,13 +30,13 @@ class RingPathsTest {
   private static final Config REMOTE =
       ConfigFactory.parseString(
               """
-          pekko {
-            actor.provider = remote
-            loglevel = OFF
-            remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
-            remote.artery.advanced.compression.actor-refs.advertisement-interval = 50ms
-          }
-          """)
+              pekko {
+                actor.provider = remote
+                loglevel = OFF
+                remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
+                remote.artery.advanced.compression.actor-refs.advertisement-interval = 50ms
+              }
+              """)
           .withFallback(
               ConfigFactory.parseResources("gramme-node.conf")
                   .withOnlyPath("pekko.remote.artery.advanced.compression"));
@@ -100,17 +100,15 @@ class RingPathsTest {
   }
 
   private Behavior<RingIdentity> guardian() {
-    return Behaviors.setup(
-        context -> {
-          context.spawn(
-              Behaviors.monitor(String.class, received.getRef(), Behaviors.ignore()), "inbox");
-          return Behaviors.receiveMessage(
-              ring -> {
-                NodeRefs.openPaths(ring, context);
-                received.getRef().tell("open");
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(context -> {
+      context.spawn(
+          Behaviors.monitor(String.class, received.getRef(), Behaviors.ignore()), "inbox");
+      return Behaviors.receiveMessage(ring -> {
+        NodeRefs.openPaths(ring, context);
+        received.getRef().tell("open");
+        return Behaviors.same();
+      });
+    });
   }
 
   private void open(RingIdentity ring) {

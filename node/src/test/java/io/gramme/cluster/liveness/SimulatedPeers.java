@@ -37,11 +37,10 @@ public final class SimulatedPeers {
    */
   public void reported(Map<NodeId, String> addresses, SortedMap<NodeId, ProbeAnswer> answers) {
     Map<NodeId, PeerAddresses.Entry> known = new HashMap<>(table.addresses().byId());
-    addresses.forEach(
-        (id, address) -> {
-          if (table.endpoints().of(id).isPresent())
-            known.putIfAbsent(id, PeerAddresses.Entry.reported(address, RingPaths.DIRECT, 1));
-        });
+    addresses.forEach((id, address) -> {
+      if (table.endpoints().of(id).isPresent())
+        known.putIfAbsent(id, PeerAddresses.Entry.reported(address, RingPaths.DIRECT, 1));
+    });
     table = new PeerTable(table.endpoints(), new PeerAddresses(known), answers, false);
   }
 

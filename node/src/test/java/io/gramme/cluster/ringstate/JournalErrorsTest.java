@@ -96,11 +96,10 @@ class JournalErrorsTest {
 
   private void listenAsPeer(ActorRef<CatalogKeeper.Command> keeper) {
     kit.spawn(
-        Behaviors.<CatalogKeeper.Command>receiveMessage(
-            message -> {
-              gossip.add(message);
-              return Behaviors.same();
-            }),
+        Behaviors.<CatalogKeeper.Command>receiveMessage(message -> {
+          gossip.add(message);
+          return Behaviors.same();
+        }),
         BucketKeeper.PATH);
     String here = kit.system().address().toString();
     keeper.tell(

@@ -133,11 +133,10 @@ class KeepersTest {
     try {
       BlockingQueue<CatalogKeeper.Command> messages = new LinkedBlockingQueue<>();
       withoutTimers.spawn(
-          Behaviors.<CatalogKeeper.Command>receiveMessage(
-              message -> {
-                messages.add(message);
-                return Behaviors.same();
-              }),
+          Behaviors.<CatalogKeeper.Command>receiveMessage(message -> {
+            messages.add(message);
+            return Behaviors.same();
+          }),
           BucketKeeper.PATH);
       ActorRef<CatalogKeeper.Command> keeper = startBuckets(withoutTimers, true);
       Peers peers = new Peers(Map.of(BOB, new Peers.Peer(BOB, "pekko://still", true)));

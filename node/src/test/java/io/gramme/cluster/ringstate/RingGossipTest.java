@@ -308,10 +308,9 @@ class RingGossipTest {
   }
 
   private static <T> Behavior<T> forwarding(ActorRef<T> to) {
-    return Behaviors.receive(
-        (context, message) -> {
-          to.tell(message);
-          return Behaviors.same();
-        });
+    return Behaviors.receive((context, message) -> {
+      to.tell(message);
+      return Behaviors.same();
+    });
   }
 }

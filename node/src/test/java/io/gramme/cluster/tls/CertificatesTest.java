@@ -267,10 +267,9 @@ class CertificatesTest {
     try (Certificates renamed = Certificates.open(config).orElseThrow()) {
       assertThat(renamed.name()).isEqualTo(certificates.name());
     }
-    assertThatThrownBy(
-            () ->
-                Certificates.open(
-                    ConfigFactory.parseString("gramme.tls.ca-file = /ca.pem").withFallback(config)))
+    assertThatThrownBy(() ->
+            Certificates.open(
+                ConfigFactory.parseString("gramme.tls.ca-file = /ca.pem").withFallback(config)))
         .hasMessageContainingAll("gramme.tls.ca-file", "without a directory");
   }
 

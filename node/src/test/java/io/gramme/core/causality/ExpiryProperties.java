@@ -132,10 +132,9 @@ class ExpiryProperties {
   private static List<Version> raised(Siblings before, Siblings after) {
     return after.versions().stream()
         .filter(version -> !version.isTombstone())
-        .filter(
-            version ->
-                before.versions().stream()
-                    .anyMatch(it -> it.isTombstone() && it.dot().equals(version.dot())))
+        .filter(version ->
+            before.versions().stream()
+                .anyMatch(it -> it.isTombstone() && it.dot().equals(version.dot())))
         .toList();
   }
 

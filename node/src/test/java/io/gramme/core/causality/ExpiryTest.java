@@ -45,13 +45,12 @@ class ExpiryTest {
 
   @Test
   void rejectsVersionWithoutFixedExpiryTime() {
-    assertThatThrownBy(
-            () ->
-                new Version(
-                    new Dot(1, 1),
-                    HybridTime.ZERO,
-                    VersionVector.EMPTY,
-                    MILK.expiring(new Expiry.After(1))))
+    assertThatThrownBy(() ->
+            new Version(
+                new Dot(1, 1),
+                HybridTime.ZERO,
+                VersionVector.EMPTY,
+                MILK.expiring(new Expiry.After(1))))
         .isInstanceOf(IllegalArgumentException.class);
   }
 

@@ -39,13 +39,12 @@ public final class PendingRemoves {
       StateNode node, List<String> path, Predicate<List<String>> isDropped) {
     SortedMap<Blob, StateNode> below = new TreeMap<>();
     node.below()
-        .forEach(
-            (name, child) -> {
-              List<String> place = new ArrayList<>(path);
-              place.add(name.text());
-              StateNode without = drop(child, place, isDropped);
-              if (!without.isEmpty()) below.put(name, without);
-            });
+        .forEach((name, child) -> {
+          List<String> place = new ArrayList<>(path);
+          place.add(name.text());
+          StateNode without = drop(child, place, isDropped);
+          if (!without.isEmpty()) below.put(name, without);
+        });
     VersionVector pending = isDropped.test(path) ? VersionVector.EMPTY : node.pending();
     return new StateNode(node.dots(), pending, SortedEntries.copyOf(below));
   }

@@ -137,13 +137,9 @@ class SteadyClockTest {
     private List<PeerClock> others() {
       return nodes.stream()
           .filter(node -> node != this)
-          .map(
-              node ->
-                  new PeerClock(
-                      node.id,
-                      node.wall() - up(),
-                      node.clock.jumpMillis(),
-                      node.clock.isConfirmed()))
+          .map(node ->
+              new PeerClock(
+                  node.id, node.wall() - up(), node.clock.jumpMillis(), node.clock.isConfirmed()))
           .toList();
     }
 

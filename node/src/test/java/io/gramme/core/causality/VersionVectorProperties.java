@@ -89,14 +89,13 @@ class VersionVectorProperties {
   Arbitrary<VersionVector> vectors() {
     Arbitrary<Map<Long, Long>> counters =
         Arbitraries.maps(Arbitraries.of(ACTORS), Arbitraries.longs().between(1, 5));
-    return counters.map(
-        counterOf ->
-            new VersionVector(
-                counterOf.entrySet().stream()
-                    .map(writerId -> new Dot(writerId.getKey(), writerId.getValue()))
-                    .sorted()
-                    .map(dot -> new VersionVector.Entry(dot.writerId(), dot.counter(), timeOf(dot)))
-                    .collect(Collectors.toList())));
+    return counters.map(counterOf ->
+        new VersionVector(
+            counterOf.entrySet().stream()
+                .map(writerId -> new Dot(writerId.getKey(), writerId.getValue()))
+                .sorted()
+                .map(dot -> new VersionVector.Entry(dot.writerId(), dot.counter(), timeOf(dot)))
+                .collect(Collectors.toList())));
   }
 
   @Provide

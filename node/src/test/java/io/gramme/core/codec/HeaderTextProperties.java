@@ -50,11 +50,10 @@ class HeaderTextProperties {
   private static byte[] sentByTheFirstVersion(String text) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     text.codePoints()
-        .forEach(
-            point -> {
-              if (point >= 0xffa0 && point <= 0xffff) bytes.write(point & 0xff);
-              else bytes.writeBytes(utf8(Character.toString(point)));
-            });
+        .forEach(point -> {
+          if (point >= 0xffa0 && point <= 0xffff) bytes.write(point & 0xff);
+          else bytes.writeBytes(utf8(Character.toString(point)));
+        });
     return bytes.toByteArray();
   }
 

@@ -209,11 +209,10 @@ final class DataTypeSimulation {
     if (fault != Fault.REPEATED_INCREMENT || !(operation instanceof Operation.UpdateMap map))
       return operation;
     Map<Field, Operation> twice = new TreeMap<>(map.updated());
-    twice.replaceAll(
-        (field, nested) ->
-            nested instanceof Operation.Increment it
-                ? new Operation.Increment(2 * it.amount())
-                : nested);
+    twice.replaceAll((field, nested) ->
+        nested instanceof Operation.Increment it
+            ? new Operation.Increment(2 * it.amount())
+            : nested);
     return new Operation.UpdateMap(new TreeMap<>(twice), map.removed(), map.reset());
   }
 

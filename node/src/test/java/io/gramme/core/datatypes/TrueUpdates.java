@@ -153,14 +153,13 @@ public final class TrueUpdates {
       List<String> path, DataType type, StateNode node, Map<List<String>, String> value) {
     if (node.exists()) value.put(path, "");
     node.below()
-        .forEach(
-            (name, child) -> {
-              List<String> place = new ArrayList<>(path);
-              place.add(name.text());
-              if (type == DataType.MAP)
-                collect(place, Field.parse(name).orElseThrow().type(), child, value);
-              else if (child.exists()) value.put(place, contentOf(type, child));
-            });
+        .forEach((name, child) -> {
+          List<String> place = new ArrayList<>(path);
+          place.add(name.text());
+          if (type == DataType.MAP)
+            collect(place, Field.parse(name).orElseThrow().type(), child, value);
+          else if (child.exists()) value.put(place, contentOf(type, child));
+        });
   }
 
   private static String contentOf(DataType type, StateNode content) {

@@ -140,11 +140,10 @@ class TallyProperties {
     assertThat(tally.shortfall().isPresent()).isEqualTo(tally.status() != REACHED);
     assertThat(tally.outOfReach().isPresent()).isEqualTo(tally.status() == OUT_OF_REACH);
     for (Optional<Shortfall> named : List.of(tally.shortfall(), tally.outOfReach())) {
-      named.ifPresent(
-          it -> {
-            assertThat(it.got()).isLessThan(it.required());
-            assertThat(needs).contains(new Need(it.requirement(), it.required()));
-          });
+      named.ifPresent(it -> {
+        assertThat(it.got()).isLessThan(it.required());
+        assertThat(needs).contains(new Need(it.requirement(), it.required()));
+      });
     }
   }
 
@@ -275,36 +274,32 @@ class TallyProperties {
     if (missing.isEmpty()) return Stream.of(first);
     Answer next = missing.get();
     return Stream.of(Reply.values())
-        .flatMap(
-            reply ->
-                endings(fallbacks, first.with(new Answer(next.slot(), next.isPrimary(), reply))));
+        .flatMap(reply ->
+            endings(fallbacks, first.with(new Answer(next.slot(), next.isPrimary(), reply))));
   }
 
   private static boolean meets(List<Need> needs, List<Group> groups, FirstAnswers ending) {
     int largest = groups.stream().mapToInt(Group::size).max().orElseThrow();
     return groups.stream()
-        .allMatch(
-            group ->
-                needs.stream()
-                    .allMatch(
-                        need -> {
-                          int required =
-                              group.size() < largest
-                                  ? Math.min(group.size(), need.required())
-                                  : need.required();
-                          return count(need.requirement(), group, ending) >= required;
-                        }));
+        .allMatch(group ->
+            needs.stream()
+                .allMatch(need -> {
+                  int required =
+                      group.size() < largest
+                          ? Math.min(group.size(), need.required())
+                          : need.required();
+                  return count(need.requirement(), group, ending) >= required;
+                }));
   }
 
   private static long count(Requirement requirement, Group group, FirstAnswers ending) {
     return group.slots().stream()
-        .filter(
-            slot ->
-                switch (requirement) {
-                  case R, W, NODE_CONFIRMS -> ending.isTaken(slot);
-                  case PR, PW -> FirstAnswers.agrees(ending.primaries().get(slot));
-                  case DW -> ending.isDurable(slot);
-                })
+        .filter(slot ->
+            switch (requirement) {
+              case R, W, NODE_CONFIRMS -> ending.isTaken(slot);
+              case PR, PW -> FirstAnswers.agrees(ending.primaries().get(slot));
+              case DW -> ending.isDurable(slot);
+            })
         .count();
   }
 

@@ -150,11 +150,10 @@ class MovingRingTest {
     RingVersion third = second.next(BOB, 2, Memberships.of("ann", "bob", "cat", "eve"), done);
     List<Integer> unsettled =
         IntStream.range(0, 16)
-            .filter(
-                p ->
-                    p != moving
-                        && second.previousLayouts().moves(p)
-                        && third.previousLayouts().moves(p))
+            .filter(p ->
+                p != moving
+                    && second.previousLayouts().moves(p)
+                    && third.previousLayouts().moves(p))
             .boxed()
             .toList();
     assertThat(unsettled).isNotEmpty();

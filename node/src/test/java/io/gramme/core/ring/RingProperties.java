@@ -93,10 +93,9 @@ class RingProperties {
         int before = taken.merge(zone, 1, Integer::sum) - 1;
         // No skipped zone has fewer members in the list and another member left.
         assertThat(sizes.keySet())
-            .allMatch(
-                other ->
-                    taken.getOrDefault(other, 0) >= before
-                        || taken.getOrDefault(other, 0).equals(sizes.get(other)));
+            .allMatch(other ->
+                taken.getOrDefault(other, 0) >= before
+                    || taken.getOrDefault(other, 0).equals(sizes.get(other)));
       }
     }
   }

@@ -103,18 +103,17 @@ class RingVersionTest {
         .isThrownBy(() -> new PreviousLayouts(List.of(before), List.of(1, 0, 0, 0)))
         .withMessage("previous layout has 2 partitions, the ring 4");
     assertThatIllegalArgumentException()
-        .isThrownBy(
-            () ->
-                new RingVersion(
-                    1,
-                    RingId.NONE,
-                    ANN,
-                    0,
-                    2,
-                    before.members(),
-                    before.owners(),
-                    PreviousLayouts.none(2),
-                    new TreeSet<>(List.of(ANN))))
+        .isThrownBy(() ->
+            new RingVersion(
+                1,
+                RingId.NONE,
+                ANN,
+                0,
+                2,
+                before.members(),
+                before.owners(),
+                PreviousLayouts.none(2),
+                new TreeSet<>(List.of(ANN))))
         .withMessage("ann is both a member and removed");
   }
 

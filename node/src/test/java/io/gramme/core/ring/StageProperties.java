@@ -169,8 +169,7 @@ class StageProperties {
 
   private static boolean reaches(Set<NodeId> nodes, List<List<NodeId>> groups, int need) {
     return groups.stream()
-        .allMatch(
-            group ->
-                group.stream().filter(nodes::contains).count() >= Math.min(need, group.size()));
+        .allMatch(group ->
+            group.stream().filter(nodes::contains).count() >= Math.min(need, group.size()));
   }
 }

@@ -243,11 +243,10 @@ class AdmissionTest {
   private long grantedDuring(int times, Duration duration) {
     ActorRef<Answer> hungry =
         kit.spawn(
-            Behaviors.receive(
-                (context, answer) -> {
-                  admission.tell(new Ask(WorkKind.TRANSFER, context.getSelf()));
-                  return Behaviors.same();
-                }));
+            Behaviors.receive((context, answer) -> {
+              admission.tell(new Ask(WorkKind.TRANSFER, context.getSelf()));
+              return Behaviors.same();
+            }));
     admission.tell(new Ask(WorkKind.TRANSFER, hungry));
     pass(times, duration);
     return view().queues().get(WorkKind.TRANSFER).granted();

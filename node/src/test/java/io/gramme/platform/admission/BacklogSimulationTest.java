@@ -52,9 +52,8 @@ class BacklogSimulationTest {
   void noBacklogGrowsHoweverSlowTheRequestsAre(int writes, int bytes, int millis) {
     for (int second = 0; second < 90; second++) second(writes, bytes, millis);
     cleanupOf(writes, bytes)
-        .forEach(
-            (kind, ofSecond) ->
-                assertThat(backlog.get(kind)).as("%s", kind).isLessThan(1 + ofSecond));
+        .forEach((kind, ofSecond) ->
+            assertThat(backlog.get(kind)).as("%s", kind).isLessThan(1 + ofSecond));
     assertThat(lastSecond.get(WorkKind.TRANSFER)).isPositive();
   }
 

@@ -101,9 +101,8 @@ class SlicePlanProperties {
             Arbitraries.of(RateReason.class),
             Arbitraries.longs().between(980 * SECOND, 999 * SECOND),
             Arbitraries.of(true, false))
-        .as(
-            (rate, found, cut, held) ->
-                new SlicePlan(BOUNDS, rate, found, cut, held, cut, new Baseline(0, 0, cut)));
+        .as((rate, found, cut, held) ->
+            new SlicePlan(BOUNDS, rate, found, cut, held, cut, new Baseline(0, 0, cut)));
   }
 
   /** The signals of a node with background work. */

@@ -115,16 +115,15 @@ class PartsTest {
   private void startSender(PartLimits limits) {
     TestProbe<String> started = here.createTestProbe();
     here.spawn(
-        Behaviors.<PartSender.Command>setup(
-            context -> {
-              var sender = Behavior.start(PartSender.create(limits, stats), context);
-              context
-                  .getSystem()
-                  .eventStream()
-                  .tell(new EventStream.Subscribe<>(String.class, started.getRef()));
-              context.getSystem().eventStream().tell(new EventStream.Publish<>("subscribed"));
-              return sender;
-            }));
+        Behaviors.<PartSender.Command>setup(context -> {
+          var sender = Behavior.start(PartSender.create(limits, stats), context);
+          context
+              .getSystem()
+              .eventStream()
+              .tell(new EventStream.Subscribe<>(String.class, started.getRef()));
+          context.getSystem().eventStream().tell(new EventStream.Publish<>("subscribed"));
+          return sender;
+        }));
     started.receiveMessage();
   }
 

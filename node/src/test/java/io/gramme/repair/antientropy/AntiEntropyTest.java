@@ -103,14 +103,13 @@ class AntiEntropyTest extends TwoReplicasFixture {
     ann.tell(new Get(1, 3, CART, LATER, replies.getRef()));
     replies.expectMessageClass(VnodeProtocol.Refused.class);
     Awaitility.await()
-        .until(
-            () -> {
-              ann.tell(new Get(1, 3, CART, LATER, replies.getRef()));
-              VnodeProtocol.Reply reply = replies.receiveMessage();
-              if (!(reply instanceof KeyRead read)) return false;
-              assertThat(read.siblings().isEmpty() && read.isVerified()).isFalse();
-              return read.isVerified() && read.siblings().equals(before);
-            });
+        .until(() -> {
+          ann.tell(new Get(1, 3, CART, LATER, replies.getRef()));
+          VnodeProtocol.Reply reply = replies.receiveMessage();
+          if (!(reply instanceof KeyRead read)) return false;
+          assertThat(read.siblings().isEmpty() && read.isVerified()).isFalse();
+          return read.isVerified() && read.siblings().equals(before);
+        });
     Awaitility.await().until(() -> annsStats.total(Metric.SCRUB_DAMAGED) == 1);
     Awaitility.await().until(() -> annsDisk.repairs().pending().isEmpty());
   }

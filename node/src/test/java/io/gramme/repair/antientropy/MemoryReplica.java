@@ -127,12 +127,10 @@ final class MemoryReplica {
     for (int leaf : ask.leaves())
       byLeaf
           .getOrDefault(leaf, Map.of())
-          .forEach(
-              (key, digest) -> {
-                if (record(key).policy().replicas() == ask.replicas()
-                    && ask.asksFor(digest.keyHash()))
-                  entries.add(new LeafEntry(key, digest.digest()));
-              });
+          .forEach((key, digest) -> {
+            if (record(key).policy().replicas() == ask.replicas() && ask.asksFor(digest.keyHash()))
+              entries.add(new LeafEntry(key, digest.digest()));
+          });
     return entries.size() > maxEntries
         ? new Refused(ask.request(), name, Reason.ANSWER_TOO_LARGE)
         : new TreeProtocol.Leaves(ask.request(), name, entries);

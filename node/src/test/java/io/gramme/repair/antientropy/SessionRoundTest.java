@@ -191,12 +191,10 @@ class SessionRoundTest {
     Set<Key> silent = new HashSet<>();
     begin();
     while (!(round instanceof SessionRound.Finished)) {
-      effects.removeIf(
-          each ->
-              each instanceof Ask ask
-                  && ask.question() instanceof OfMerge merge
-                  && (silent.contains(merge.key())
-                      || silent.size() < 2 && silent.add(merge.key())));
+      effects.removeIf(each ->
+          each instanceof Ask ask
+              && ask.question() instanceof OfMerge merge
+              && (silent.contains(merge.key()) || silent.size() < 2 && silent.add(merge.key())));
       if (effects.isEmpty()) apply(round.onTick());
       else step();
     }

@@ -60,11 +60,10 @@ class RunningReapsTest {
   void continuesOtherRoundsWhenOneThrows() {
     var failure = new IllegalStateException("planted");
     changeMembers(
-        members(
-            count -> {
-              if (count.partition() == 0) throw failure;
-              counted.add(count.partition());
-            }));
+        members(count -> {
+          if (count.partition() == 0) throw failure;
+          counted.add(count.partition());
+        }));
     begin();
     host.respond();
     assertThat(failures).containsExactly(failure);

@@ -91,24 +91,22 @@ class CleanupRoundProperties {
 
     @Override
     public void findMatching(long call, NodeId replica, List<LeafEntry> entries) {
-      send(
-          () -> {
-            List<LeafEntry> held = entries.stream().filter(there.get(replica)::contains).toList();
-            send(() -> apply(round.onMatchingFound(call, held)));
-          });
+      send(() -> {
+        List<LeafEntry> held = entries.stream().filter(there.get(replica)::contains).toList();
+        send(() -> apply(round.onMatchingFound(call, held)));
+      });
     }
 
     @Override
     public void push(long call, NodeId replica, RecordCopy copy) {
-      send(
-          () -> {
-            if (random.nextInt(4) == 0) {
-              send(() -> apply(round.onFailure(call)));
-              return;
-            }
-            there.get(replica).add(entry(copy));
-            send(() -> apply(round.onStored(call)));
-          });
+      send(() -> {
+        if (random.nextInt(4) == 0) {
+          send(() -> apply(round.onFailure(call)));
+          return;
+        }
+        there.get(replica).add(entry(copy));
+        send(() -> apply(round.onStored(call)));
+      });
     }
 
     @Override

@@ -177,10 +177,9 @@ final class TransferSimulation implements TransferEffect.Shell {
     long now = incarnation;
     int copies = lost() ? 0 : random.nextInt(10) == 0 ? 2 : 1;
     for (int i = 0; i < copies; i++) {
-      inFlight.add(
-          () -> {
-            if (now == incarnation) message.run();
-          });
+      inFlight.add(() -> {
+        if (now == incarnation) message.run();
+      });
     }
   }
 
@@ -199,10 +198,9 @@ final class TransferSimulation implements TransferEffect.Shell {
 
   private void sendSurely(Runnable message) {
     long now = incarnation;
-    inFlight.add(
-        () -> {
-          if (now == incarnation) message.run();
-        });
+    inFlight.add(() -> {
+      if (now == incarnation) message.run();
+    });
   }
 
   @Override
@@ -212,23 +210,21 @@ final class TransferSimulation implements TransferEffect.Shell {
   }
 
   private void fetchNext(long number, NodeId source, Blob after) {
-    sendSurely(
-        () -> {
-          Holder holder = holders.get(source);
-          if (!holder.isUp || lost()) {
-            apply(round.onFailed(number, "no answer"));
-            return;
-          }
-          int from = after.size() == 0 ? -1 : Integer.parseInt(after.text());
-          List<Integer> keys = holder.keys.tailSet(from, false).stream().limit(3).toList();
-          boolean isEnd = holder.keys.tailSet(from, false).size() <= 3;
-          Blob last = keys.isEmpty() ? after : Blob.utf8("" + keys.get(keys.size() - 1));
-          stored.addAll(keys);
-          apply(
-              round.onStored(
-                  number, new Checkpoint.Stored(last, isEnd, keys.size(), keys.size(), -1)));
-          if (!isEnd) fetchNext(number, source, last);
-        });
+    sendSurely(() -> {
+      Holder holder = holders.get(source);
+      if (!holder.isUp || lost()) {
+        apply(round.onFailed(number, "no answer"));
+        return;
+      }
+      int from = after.size() == 0 ? -1 : Integer.parseInt(after.text());
+      List<Integer> keys = holder.keys.tailSet(from, false).stream().limit(3).toList();
+      boolean isEnd = holder.keys.tailSet(from, false).size() <= 3;
+      Blob last = keys.isEmpty() ? after : Blob.utf8("" + keys.get(keys.size() - 1));
+      stored.addAll(keys);
+      apply(
+          round.onStored(number, new Checkpoint.Stored(last, isEnd, keys.size(), keys.size(), -1)));
+      if (!isEnd) fetchNext(number, source, last);
+    });
   }
 
   @Override
@@ -246,12 +242,11 @@ final class TransferSimulation implements TransferEffect.Shell {
 
   @Override
   public void compare(long number) {
-    send(
-        () -> {
-          if (!reachable().containsAll(HOLDERS)) return;
-          if (compared.add(number)) exchange();
-          send(() -> apply(round.onCompared(number)));
-        });
+    send(() -> {
+      if (!reachable().containsAll(HOLDERS)) return;
+      if (compared.add(number)) exchange();
+      send(() -> apply(round.onCompared(number)));
+    });
   }
 
   private void exchange() {
@@ -262,12 +257,11 @@ final class TransferSimulation implements TransferEffect.Shell {
   /** Of an enrolment, only its comparison matters here. */
   @Override
   public void enrol() {
-    send(
-        () -> {
-          if (!reachable().containsAll(HOLDERS)) return;
-          exchange();
-          send(() -> apply(round.onEnrolled()));
-        });
+    send(() -> {
+      if (!reachable().containsAll(HOLDERS)) return;
+      exchange();
+      send(() -> apply(round.onEnrolled()));
+    });
   }
 
   @Override
@@ -284,17 +278,16 @@ final class TransferSimulation implements TransferEffect.Shell {
 
   @Override
   public void fence(NodeId node) {
-    send(
-        () -> {
-          Holder holder = holders.get(node);
-          if (!holder.isUp) return;
-          if (holder.adopted == Stage.PENDING) {
-            send(() -> apply(round.onNotFenced(node, "RING_BEHIND")));
-            return;
-          }
-          if (holder.fence == Stage.PENDING) holder.fence = Stage.JOINT;
-          send(() -> apply(round.onFenced(node)));
-        });
+    send(() -> {
+      Holder holder = holders.get(node);
+      if (!holder.isUp) return;
+      if (holder.adopted == Stage.PENDING) {
+        send(() -> apply(round.onNotFenced(node, "RING_BEHIND")));
+        return;
+      }
+      if (holder.fence == Stage.PENDING) holder.fence = Stage.JOINT;
+      send(() -> apply(round.onFenced(node)));
+    });
   }
 
   @Override

@@ -324,11 +324,10 @@ class TransfersTest {
   private void enrol(Enrolments.EnrolGained request) {
     ActorRef<AntiEntropy.Compared> done =
         kit.spawn(
-            Behaviors.receiveMessage(
-                compared -> {
-                  request.replyTo().tell(new Enrolments.Enrolled());
-                  return Behaviors.stopped();
-                }));
+            Behaviors.receiveMessage(compared -> {
+              request.replyTo().tell(new Enrolments.Enrolled());
+              return Behaviors.stopped();
+            }));
     antiEntropy.tell(new AntiEntropy.Compare(request.partition(), request.of(), 0, done));
   }
 
@@ -345,13 +344,12 @@ class TransfersTest {
   /** Ann's vnodes, which reject the keys in {@code refused}. */
   private Behavior<VnodeProtocol.Command> rejecting() {
     return Behaviors.receive(VnodeProtocol.Command.class)
-        .onAnyMessage(
-            command -> {
-              if (command instanceof Merge merge && refused.contains(merge.key()))
-                merge.replyTo().tell(new Refused(merge.request(), ANN, Reason.OVERLOADED));
-              else ann.tell(command);
-              return Behaviors.same();
-            })
+        .onAnyMessage(command -> {
+          if (command instanceof Merge merge && refused.contains(merge.key()))
+            merge.replyTo().tell(new Refused(merge.request(), ANN, Reason.OVERLOADED));
+          else ann.tell(command);
+          return Behaviors.same();
+        })
         .build();
   }
 

@@ -136,21 +136,20 @@ final class DeliverySimulation implements DeliveryEffect.Shell {
 
   /** Every write is on a replica. If the target lacks it, a repair is recorded. */
   void checkNoWriteIsLost() {
-    written.forEach(
-        (position, siblings) -> {
-          boolean isPrimary = RING.isPrimary(TARGET, position.partition(), POLICY.replicas());
-          Siblings all =
-              replicas.values().stream()
-                  .map(each -> each.getOrDefault(position, Siblings.NONE))
-                  .reduce(Siblings.NONE, Siblings::merge);
-          assertThat(has(all, siblings)).as("some replica stores %s", position).isTrue();
-          assertThat(
-                  !isPrimary
-                      || has(at(TARGET, position), siblings)
-                      || pendingRepairs.contains(position.partition()))
-              .as("the target stores %s, or a repair is pending", position)
-              .isTrue();
-        });
+    written.forEach((position, siblings) -> {
+      boolean isPrimary = RING.isPrimary(TARGET, position.partition(), POLICY.replicas());
+      Siblings all =
+          replicas.values().stream()
+              .map(each -> each.getOrDefault(position, Siblings.NONE))
+              .reduce(Siblings.NONE, Siblings::merge);
+      assertThat(has(all, siblings)).as("some replica stores %s", position).isTrue();
+      assertThat(
+              !isPrimary
+                  || has(at(TARGET, position), siblings)
+                  || pendingRepairs.contains(position.partition()))
+          .as("the target stores %s, or a repair is pending", position)
+          .isTrue();
+    });
   }
 
   private void storeHint() {
@@ -271,13 +270,12 @@ final class DeliverySimulation implements DeliveryEffect.Shell {
 
   @Override
   public void requireRepair(long request, int partition) {
-    network.add(
-        () -> {
-          boolean isWritten = isFaultless || random.nextInt(4) > 0;
-          if (isWritten) pendingRepairs.add(partition);
-          else inFlight.remove(request);
-          apply(round.onRepairRecorded(request, isWritten));
-        });
+    network.add(() -> {
+      boolean isWritten = isFaultless || random.nextInt(4) > 0;
+      if (isWritten) pendingRepairs.add(partition);
+      else inFlight.remove(request);
+      apply(round.onRepairRecorded(request, isWritten));
+    });
   }
 
   @Override

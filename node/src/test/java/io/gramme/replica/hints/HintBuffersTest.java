@@ -141,11 +141,10 @@ class HintBuffersTest {
   }
 
   private static <T> Behavior<T> forwarding(ActorRef<T> to) {
-    return Behaviors.receiveMessage(
-        message -> {
-          to.tell(message);
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(message -> {
+      to.tell(message);
+      return Behaviors.same();
+    });
   }
 
   private void start(long bytesLimit) {

@@ -41,14 +41,13 @@ class HintUsageProperties {
       if (!usage.begin(position, visible.getOrDefault(position, 0L), bytes)) return;
       Map<HintPosition, Long> before = new HashMap<>(visible);
       set(visible, position, bytes);
-      inFlight.add(
-          () -> {
-            boolean stored = random.nextInt(5) > 0;
-            if (stored || random.nextBoolean()) set(disk, position, bytes);
-            if (!stored && inFlight.isEmpty())
-              set(visible, position, before.getOrDefault(position, 0L));
-            usage.end(position, stored);
-          });
+      inFlight.add(() -> {
+        boolean stored = random.nextInt(5) > 0;
+        if (stored || random.nextBoolean()) set(disk, position, bytes);
+        if (!stored && inFlight.isEmpty())
+          set(visible, position, before.getOrDefault(position, 0L));
+        usage.end(position, stored);
+      });
     }
 
     private static void set(Map<HintPosition, Long> map, HintPosition position, long bytes) {

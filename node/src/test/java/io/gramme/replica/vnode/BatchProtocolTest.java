@@ -98,12 +98,11 @@ class BatchProtocolTest {
   private static List<Command> collected(int maxRecipients, Command... commands) {
     CompletableFuture<List<Command>> result = new CompletableFuture<>();
     KIT.spawn(
-        Behaviors.setup(
-            context -> {
-              ReplyBatches batches = new ReplyBatches(context, maxRecipients);
-              result.complete(Stream.of(commands).map(batches::collecting).toList());
-              return Behaviors.empty();
-            }));
+        Behaviors.setup(context -> {
+          ReplyBatches batches = new ReplyBatches(context, maxRecipients);
+          result.complete(Stream.of(commands).map(batches::collecting).toList());
+          return Behaviors.empty();
+        }));
     return result.join();
   }
 

@@ -153,16 +153,15 @@ class IndexPageReaderProperties {
   private static List<TermEntry> filtered(Map<Key, Siblings> records, IndexScan scan) {
     return records.keySet().stream()
         .filter(key -> key.bucket().equals(scan.bucket()))
-        .flatMap(
-            key ->
-                scan
-                    .range()
-                    .entriesOf(
-                        key,
-                        scan.query().reconciliation().resolve(records.get(key)),
-                        FieldIndexes.NONE,
-                        NOW)
-                    .stream())
+        .flatMap(key ->
+            scan
+                .range()
+                .entriesOf(
+                    key,
+                    scan.query().reconciliation().resolve(records.get(key)),
+                    FieldIndexes.NONE,
+                    NOW)
+                .stream())
         .filter(entry -> scan.range().order().compare(entry, scan.after()) > 0)
         .filter(entry -> scan.filter().test(scan.range().subject(entry)))
         .sorted(
@@ -185,10 +184,8 @@ class IndexPageReaderProperties {
   private static Arbitrary<Payload> payloads() {
     Arbitrary<Attribute> terms =
         Combinators.combine(Arbitraries.of("t_bin", "t_bin", "t_bin%00_bin"), bytes(0))
-            .as(
-                (index, term) ->
-                    new Attribute(
-                        Attributes.ESCAPED_INDEX, index + "/" + PercentCode.encode(term)));
+            .as((index, term) ->
+                new Attribute(Attributes.ESCAPED_INDEX, index + "/" + PercentCode.encode(term)));
     Arbitrary<Expiry> expiries =
         Arbitraries.of(Expiry.NEVER, new Expiry.At(NOW), new Expiry.At(NOW + 1));
     Arbitrary<Payload> values =
@@ -223,16 +220,15 @@ class IndexPageReaderProperties {
             sizes,
             sizes,
             Arbitraries.of(Reconciliation.KEEP_SIBLINGS, Reconciliation.LAST_WRITE_WINS))
-        .as(
-            (range, after, filter, limit, bytes, filtered, resolution) ->
-                new IndexScan(
-                    new Query(SHOP, range).resolving(resolution),
-                    after,
-                    filter,
-                    limit,
-                    bytes,
-                    filtered,
-                    Long.MAX_VALUE));
+        .as((range, after, filter, limit, bytes, filtered, resolution) ->
+            new IndexScan(
+                new Query(SHOP, range).resolving(resolution),
+                after,
+                filter,
+                limit,
+                bytes,
+                filtered,
+                Long.MAX_VALUE));
   }
 
   /** The bytes of the escapes, and one other. */

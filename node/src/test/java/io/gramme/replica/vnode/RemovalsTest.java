@@ -148,14 +148,13 @@ class RemovalsTest extends VoterFixture {
     LeafEntry entry = store(new Tombstone(), NAME).get(0);
     var store = directory.store(PARTITION);
     long batches = totals().batches();
-    assertThatThrownBy(
-            () ->
-                WriteGroup.write(
-                    group -> {
-                      store.delete(NAME, store.get(NAME), Durability.OS, group.addWrite(entry));
-                      throw new StorageFailedException("the next read");
-                    },
-                    stored -> replyTo.tell(STORED)))
+    assertThatThrownBy(() ->
+            WriteGroup.write(
+                group -> {
+                  store.delete(NAME, store.get(NAME), Durability.OS, group.addWrite(entry));
+                  throw new StorageFailedException("the next read");
+                },
+                stored -> replyTo.tell(STORED)))
         .isInstanceOf(StorageFailedException.class);
     assertThat(totals().batches()).isEqualTo(batches + 1);
     assertThat(hasResponse()).isFalse();

@@ -168,11 +168,10 @@ class ChangeRoundTest {
   private static List<String> replies(RoundFixture round) {
     return ((Decision.OfBatch) round.decision().orElseThrow())
         .decisions().stream()
-            .map(
-                each ->
-                    each instanceof Decision.Changed it
-                        ? it.reply().text()
-                        : ((Decision.Refused) each).why().getClass().getSimpleName())
+            .map(each ->
+                each instanceof Decision.Changed it
+                    ? it.reply().text()
+                    : ((Decision.Refused) each).why().getClass().getSimpleName())
             .toList();
   }
 }

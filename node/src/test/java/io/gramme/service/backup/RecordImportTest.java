@@ -266,11 +266,10 @@ class RecordImportTest {
     grant();
     Merge merge = onlyMerge();
     await()
-        .until(
-            () -> {
-              ManualTime.get(kit.system()).timePasses(Duration.ofSeconds(5));
-              return taken.isDone();
-            });
+        .until(() -> {
+          ManualTime.get(kit.system()).timePasses(Duration.ofSeconds(5));
+          return taken.isDone();
+        });
     assertThat(taken.join()).isInstanceOf(AdminResult.NoAnswer.class);
     assertThat(counted).hasValue(0);
     hints.expectMessage(new HintProtocol.RequireRepair(ANN, merge.partition()));

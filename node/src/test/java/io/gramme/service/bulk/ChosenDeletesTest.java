@@ -36,10 +36,9 @@ class ChosenDeletesTest {
   }
 
   private static boolean confirmWithLast(ReadOutcome last) {
-    return new ChosenDeletes(
-            key ->
-                CompletableFuture.completedStage(
-                    key.equals(KEYS.get(KEYS.size() - 1)) ? last : new ReadOutcome.NotFound()))
+    return new ChosenDeletes(key ->
+        CompletableFuture.completedStage(
+            key.equals(KEYS.get(KEYS.size() - 1)) ? last : new ReadOutcome.NotFound()))
         .confirm(KEYS)
         .toCompletableFuture()
         .join();

@@ -21,11 +21,10 @@ class SharedReadsTest {
 
   private final List<CompletableFuture<ReadOutcome>> started = new ArrayList<>();
   private final SharedReads reads =
-      new SharedReads(
-          (key, options) -> {
-            started.add(new CompletableFuture<>());
-            return started.get(started.size() - 1);
-          });
+      new SharedReads((key, options) -> {
+        started.add(new CompletableFuture<>());
+        return started.get(started.size() - 1);
+      });
 
   private CompletableFuture<ReadOutcome> read(String name, int seconds) {
     Key key = new Key(Bucket.of("config"), Blob.utf8(name));

@@ -255,12 +255,11 @@ class CoordinatedFeedsTest {
   private Behavior<ReadChanges> server(NodeId node) {
     var responder =
         new LogResponder(TestNodes.of(node), directories.get(node).changeLogs(), b -> 3);
-    return Behaviors.receiveMessage(
-        read -> {
-          asked.add(node);
-          if (!paused.contains(node)) responder.respond(read, read.replyTo()::tell);
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(read -> {
+      asked.add(node);
+      if (!paused.contains(node)) responder.respond(read, read.replyTo()::tell);
+      return Behaviors.same();
+    });
   }
 
   /** The address of the peer is an actor of this system, with the server below {@code user}. */
@@ -268,18 +267,16 @@ class CoordinatedFeedsTest {
     Behavior<ReadChanges> server = server(node);
     CompletableFuture<Void> started = new CompletableFuture<>();
     Behavior<Void> user =
-        Behaviors.setup(
-            context -> {
-              context.spawn(server, LogServer.PATH);
-              started.complete(null);
-              return Behaviors.empty();
-            });
+        Behaviors.setup(context -> {
+          context.spawn(server, LogServer.PATH);
+          started.complete(null);
+          return Behaviors.empty();
+        });
     Behavior<Void> system =
-        Behaviors.setup(
-            context -> {
-              context.spawn(user, "user");
-              return Behaviors.empty();
-            });
+        Behaviors.setup(context -> {
+          context.spawn(user, "user");
+          return Behaviors.empty();
+        });
     String address = KIT.spawn(system, "node" + NAMES.incrementAndGet()).path().toString();
     started.join();
     return new Peers.Peer(node, address, true);

@@ -244,11 +244,10 @@ final class FollowedRing implements FeedEffect.Shell {
         unreadable.contains(name)
             ? new ReadOutcome.Refused(NO_QUORUM)
             : sizes.containsKey(name) ? found(sizes.get(name)) : new ReadOutcome.NotFound();
-    inFlight.add(
-        () -> {
-          readsInFlight.remove(key.name());
-          return round.onRead(key.name(), read, nowMillis);
-        });
+    inFlight.add(() -> {
+      readsInFlight.remove(key.name());
+      return round.onRead(key.name(), read, nowMillis);
+    });
   }
 
   @Override

@@ -185,15 +185,14 @@ class NodeMetricsTest {
     long now = System.currentTimeMillis();
     assertThat(value(Metric.HINT_ETA_SECONDS)).isZero();
     HintStatus.Target bob = new HintStatus.Target(30, 4_000, now - 90_000, 0, 0, 0, false, "", 0);
-    view.publishHints(
-        () ->
-            new HintsView(
-                true,
-                false,
-                new TreeMap<>(Map.of(BOB, bob)),
-                new TreeMap<>(Map.of(BOB, new TreeSet<>(Set.of(1, 2)))),
-                4_000,
-                9_000));
+    view.publishHints(() ->
+        new HintsView(
+            true,
+            false,
+            new TreeMap<>(Map.of(BOB, bob)),
+            new TreeMap<>(Map.of(BOB, new TreeSet<>(Set.of(1, 2)))),
+            4_000,
+            9_000));
     assertThat(value(Metric.HINTS, "bob")).isEqualTo(30);
     assertThat(value(Metric.HINT_BYTES, "bob")).isEqualTo(4_000);
     assertThat(value(Metric.HINT_OLDEST_SECONDS, "bob")).isGreaterThanOrEqualTo(90);

@@ -39,14 +39,14 @@ class SettledCheckTest {
       quoteCharacter = '"',
       textBlock =
           """
-      'unreachable':['ann'] | 1
-      'unreachable':['cat'] | 0
-      'hints':{'targets':{'ann':{'hints':1}}} | 1
-      'hints':{'targets':{'cat':{'hints':1}}} | 0
-      'hints':{'pending_ranges':2,'repair_targets':['ann']} | 1
-      'hints':{'pending_ranges':2,'repair_targets':['cat']} | 0
-      'hints':{'counting':true} | 1
-      """)
+          'unreachable':['ann'] | 1
+          'unreachable':['cat'] | 0
+          'hints':{'targets':{'ann':{'hints':1}}} | 1
+          'hints':{'targets':{'cat':{'hints':1}}} | 0
+          'hints':{'pending_ranges':2,'repair_targets':['ann']} | 1
+          'hints':{'pending_ranges':2,'repair_targets':['cat']} | 0
+          'hints':{'counting':true} | 1
+          """)
   void waitsOnlyForWhatConcernsThisNode(String report, int reasons) {
     bob = reply("bob", true, report);
     assertThat(reasons(NONE, NONE)).hasSize(reasons);

@@ -118,14 +118,13 @@ class IndexRoundProperties {
     Comparator<String> order =
         name.endsWith("_int") ? Comparator.comparing(Integer::valueOf) : Comparator.naturalOrder();
     List<Row> rows = new ArrayList<>();
-    latest.forEach(
-        (key, terms) -> {
-          for (String term : name.startsWith("$") ? Set.of(key) : Set.copyOf(terms)) {
-            boolean isInRange = order.compare(from, term) <= 0 && order.compare(term, to) <= 0;
-            if ((isInRange || name.equals("$bucket")) && term.contains(part))
-              rows.add(new Row(term, key));
-          }
-        });
+    latest.forEach((key, terms) -> {
+      for (String term : name.startsWith("$") ? Set.of(key) : Set.copyOf(terms)) {
+        boolean isInRange = order.compare(from, term) <= 0 && order.compare(term, to) <= 0;
+        if ((isInRange || name.equals("$bucket")) && term.contains(part))
+          rows.add(new Row(term, key));
+      }
+    });
     rows.sort(Comparator.comparing(Row::term, order).thenComparing(Row::key));
     return rows;
   }

@@ -184,11 +184,10 @@ class IndexRoundTest {
         .containsExactly("c", "d");
     assertThat(ring.effects(Read.class))
         .singleElement()
-        .satisfies(
-            read -> {
-              assertThat(read.plan().primaries()).containsExactlyInAnyOrder(ANN, CAT);
-              assertThat(read.plan().needs().get(0).required()).isEqualTo(2);
-            });
+        .satisfies(read -> {
+          assertThat(read.plan().primaries()).containsExactlyInAnyOrder(ANN, CAT);
+          assertThat(read.plan().needs().get(0).required()).isEqualTo(2);
+        });
   }
 
   @Test
@@ -374,10 +373,8 @@ class IndexRoundTest {
     assertThat(page.entries()).hasSize(21);
     assertThat(page.isEnd()).isFalse();
     assertThat(ring.effects(Search.class))
-        .allMatch(
-            it ->
-                it.search().maxBytes() * 3 * 8
-                    <= it.targets().size() * IndexRound.MAX_BUFFERED_BYTES);
+        .allMatch(it ->
+            it.search().maxBytes() * 3 * 8 <= it.targets().size() * IndexRound.MAX_BUFFERED_BYTES);
   }
 
   @Test

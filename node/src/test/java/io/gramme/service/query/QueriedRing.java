@@ -315,10 +315,8 @@ final class QueriedRing implements QueryEffect.Shell {
     boolean isVerified = !unverified.contains(node);
     if (!search.readsTerms())
       return search.commands(UNUSED).stream()
-          .map(
-              it ->
-                  IndexPageReader.answer(
-                      it, store(node, it.partition()), node, isVerified, nowMillis))
+          .map(it ->
+              IndexPageReader.answer(it, store(node, it.partition()), node, isVerified, nowMillis))
           .toList();
     Fences open = new Fences();
     search.targets().forEach(it -> open.adopt(it.partition(), 0));
@@ -327,10 +325,9 @@ final class QueriedRing implements QueryEffect.Shell {
     lostPartitions.getOrDefault(node, Set.of()).forEach(verified::markUnverified);
     if (search.isShared() && wentBack.contains(node))
       return search.targets().stream()
-          .map(
-              it ->
-                  new SearchPartitions(
-                      search.search(), List.of(it), false, search.deadlineMillis(), UNUSED))
+          .map(it ->
+              new SearchPartitions(
+                  search.search(), List.of(it), false, search.deadlineMillis(), UNUSED))
           .<Reply>flatMap(single -> replies(node, single).stream())
           .toList();
     CompletableFuture<List<Reply>> replies = new CompletableFuture<>();
@@ -344,12 +341,11 @@ final class QueriedRing implements QueryEffect.Shell {
     if (plan.primaries().stream().anyMatch(holdingReads::contains)) return;
     ReadOutcome read = read(plan);
     maxReadsInFlight = Math.max(maxReadsInFlight, ++reads);
-    inFlight.add(
-        () -> {
-          reads--;
-          perform(round.onRead(request, read, nowMillis));
-          send(() -> perform(round.onRead(request, read, nowMillis)));
-        });
+    inFlight.add(() -> {
+      reads--;
+      perform(round.onRead(request, read, nowMillis));
+      send(() -> perform(round.onRead(request, read, nowMillis)));
+    });
   }
 
   private ReadOutcome read(ReadPlan plan) {

@@ -226,14 +226,13 @@ class RingAdminServiceTest {
             new MembershipRequest.ForceRemove(bob), new Change.ForceRemove(bob),
             new MembershipRequest.Capacity(bob, 50), new Change.Capacity(bob, 50),
             new MembershipRequest.Zone(bob, "east"), new Change.Zone(bob, "east"));
-    orders.forEach(
-        (request, change) -> {
-          CompletionStage<AdminResult> staged = service.stage(request);
-          RingProtocol.Stage stage = keeper.expectMessageClass(RingProtocol.Stage.class);
-          assertThat(stage.change()).isEqualTo(change);
-          stage.replyTo().tell(STAGED);
-          assertThat(of(staged)).isInstanceOf(AdminResult.Done.class);
-        });
+    orders.forEach((request, change) -> {
+      CompletionStage<AdminResult> staged = service.stage(request);
+      RingProtocol.Stage stage = keeper.expectMessageClass(RingProtocol.Stage.class);
+      assertThat(stage.change()).isEqualTo(change);
+      stage.replyTo().tell(STAGED);
+      assertThat(of(staged)).isInstanceOf(AdminResult.Done.class);
+    });
     service.stage(new MembershipRequest.Replace(bob, new Endpoint("dan:8098")));
     assertThat(keeper.expectMessageClass(RingProtocol.StageNewcomer.class).change())
         .isEqualTo(new Change.Replace(bob, Member.of(new NodeId("dan"))));

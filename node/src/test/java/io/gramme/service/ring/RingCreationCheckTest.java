@@ -134,11 +134,10 @@ class RingCreationCheckTest {
             "h\n:1",
             "directory",
             "a b")
-        .forEach(
-            (name, wrong) ->
-                assertThat(read(self(node("bob")).set(name, Documents.tree(wrong))))
-                    .as(name)
-                    .isEmpty());
+        .forEach((name, wrong) ->
+            assertThat(read(self(node("bob")).set(name, Documents.tree(wrong))))
+                .as(name)
+                .isEmpty());
   }
 
   @Test

@@ -89,11 +89,10 @@ final class Rounds implements Observer {
       if (histories.containsKey(entry.key()))
         before.put(entry.key(), at.record(entry.key()).siblings());
     vnode.accept(reap);
-    before.forEach(
-        (key, siblings) -> {
-          KeyHistory history = histories.get(key);
-          if (at.record(key).siblings().isEmpty()) history.reaped.addAll(history.see(siblings));
-        });
+    before.forEach((key, siblings) -> {
+      KeyHistory history = histories.get(key);
+      if (at.record(key).siblings().isEmpty()) history.reaped.addAll(history.see(siblings));
+    });
   }
 
   @Override

@@ -114,14 +114,13 @@ record ReplicaChecks(World world, Map<Key, MapHistory> maps) implements Observer
     for (Key key : maps.keySet())
       if (at.ring().partitionOf(key) == partition) records.put(key, at.record(key).siblings());
     serving.run();
-    records.forEach(
-        (key, before) -> {
-          Siblings after = at.record(key).siblings();
-          if (after.equals(before)) return;
-          maps.get(key).judgedAt(at.wallMillis());
-          if (!at.isDamaged()) checkMaintained(at, key, before, after);
-          maps.get(key).emptied(emptied(before, after), at.wallMillis());
-        });
+    records.forEach((key, before) -> {
+      Siblings after = at.record(key).siblings();
+      if (after.equals(before)) return;
+      maps.get(key).judgedAt(at.wallMillis());
+      if (!at.isDamaged()) checkMaintained(at, key, before, after);
+      maps.get(key).emptied(emptied(before, after), at.wallMillis());
+    });
   }
 
   private void checkMaintained(Machine at, Key key, Siblings before, Siblings after) {

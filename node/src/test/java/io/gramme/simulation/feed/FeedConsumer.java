@@ -104,16 +104,14 @@ final class FeedConsumer {
   void askAt(Machine machine, int max) {
     askAfter(TIMEOUT.toMillis() + 100);
     long current = request;
-    machine.deliver(
-        process -> {
-          if (current != request || !machine.catalog().hasFeed(feed.bucket)) return;
-          var asked = new PageRequest(feed.bucket, stored.map(Stored::cursor), max, TIMEOUT);
-          FeedPage page = new FeedPage(process, logs, asked);
-          page.begin(
-              outcome -> {
-                if (current == request) onOutcome(machine.id, page, max, outcome);
-              });
-        });
+    machine.deliver(process -> {
+      if (current != request || !machine.catalog().hasFeed(feed.bucket)) return;
+      var asked = new PageRequest(feed.bucket, stored.map(Stored::cursor), max, TIMEOUT);
+      FeedPage page = new FeedPage(process, logs, asked);
+      page.begin(outcome -> {
+        if (current == request) onOutcome(machine.id, page, max, outcome);
+      });
+    });
   }
 
   private void onOutcome(NodeId from, FeedPage source, int max, Outcome outcome) {
@@ -128,10 +126,9 @@ final class FeedConsumer {
       onFirstCursor(new Stored(page.cursor().text(), proofOf(source)));
     } else {
       if (!page.changes().isEmpty() || !page.isComplete())
-        world.note(
-            () ->
-                "%s returns a page; complete: %s, lost logs: %d"
-                    .formatted(from, page.isComplete(), page.cursor().lost().size()));
+        world.note(() ->
+            "%s returns a page; complete: %s, lost logs: %d"
+                .formatted(from, page.isComplete(), page.cursor().lost().size()));
       if (page.changes().stream().map(Change::key).distinct().limit(max).count()
           < page.changes().size())
         throw new ViolationException("a page names a key twice, or has more than " + max);

@@ -103,13 +103,12 @@ final class FeedPage implements FeedEffect.Shell {
     if (reply instanceof ChangesRead it) {
       silent.remove(it.from());
       if (!it.page().isContinued() || !it.page().entries().isEmpty())
-        world.note(
-            () ->
-                "the %slog of %s names %s"
-                    .formatted(
-                        it.page().isContinued() ? "" : "new ",
-                        it.from(),
-                        it.page().entries().stream().map(entry -> entry.key().text()).toList()));
+        world.note(() ->
+            "the %slog of %s names %s"
+                .formatted(
+                    it.page().isContinued() ? "" : "new ",
+                    it.from(),
+                    it.page().entries().stream().map(entry -> entry.key().text()).toList()));
     }
     perform(round.onLog(reply, now()));
   }

@@ -54,11 +54,10 @@ final class KeyListing {
     world
         .members
         .anyParticipant()
-        .deliver(
-            process -> {
-              if (process.machine.isParticipant())
-                new PagedQuery(process, request, new Names(process, current)).begin();
-            });
+        .deliver(process -> {
+          if (process.machine.isParticipant())
+            new PagedQuery(process, request, new Names(process, current)).begin();
+        });
   }
 
   private void read(List<Blob> names) {

@@ -109,8 +109,7 @@ final class ScriptedAbsence {
 
   private boolean areTombstonesReaped() {
     return feed.keys.stream()
-        .allMatch(
-            key ->
-                world.members.all().stream().allMatch(it -> it.record(key).siblings().isEmpty()));
+        .allMatch(key ->
+            world.members.all().stream().allMatch(it -> it.record(key).siblings().isEmpty()));
   }
 }

@@ -77,10 +77,9 @@ final class Writer {
     world.timeline.after(
         1,
         () ->
-            machine.deliver(
-                process ->
-                    new KeyValue(process)
-                        .put(key, seen, payload, WRITING.lasting(lifetime), this::count)));
+            machine.deliver(process ->
+                new KeyValue(process)
+                    .put(key, seen, payload, WRITING.lasting(lifetime), this::count)));
   }
 
   private void count(WriteOutcome outcome) {

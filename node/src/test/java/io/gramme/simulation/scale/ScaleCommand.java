@@ -99,10 +99,9 @@ public final class ScaleCommand {
   static boolean isLogarithmic(List<Result> results, ToDoubleFunction<Result> value) {
     Result first = results.get(0);
     return results.stream()
-        .allMatch(
-            result ->
-                value.applyAsDouble(result) / value.applyAsDouble(first)
-                    <= Math.log(result.nodes()) / Math.log(first.nodes()));
+        .allMatch(result ->
+            value.applyAsDouble(result) / value.applyAsDouble(first)
+                <= Math.log(result.nodes()) / Math.log(first.nodes()));
   }
 
   private static void print(String label, List<Result> results, Function<Result, String> value) {

@@ -165,14 +165,9 @@ final class SimulatedNode implements SimulatedRingNode.Network, SimulatedTransfe
     checkRing();
     for (PeerTurn turn : List.of(buckets, access))
       turn.next(reachable)
-          .ifPresent(
-              peer ->
-                  network.send(
-                      Kind.CATALOGS,
-                      index,
-                      index(peer),
-                      simulation.sizes().comparison(),
-                      () -> {}));
+          .ifPresent(peer ->
+              network.send(
+                  Kind.CATALOGS, index, index(peer), simulation.sizes().comparison(), () -> {}));
   }
 
   /** Publishes the reachable peers. Without new data, they are the same as before. */

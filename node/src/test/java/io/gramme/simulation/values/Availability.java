@@ -76,12 +76,11 @@ final class Availability {
     List<Machine> all = world.members.inService();
     return world.network.isWhole()
         && all.stream()
-            .allMatch(
-                it ->
-                    it.isAwake()
-                        && hasGoodDisk(it)
-                        && namesOnlyRunningNodes(it.ring())
-                        && all.stream().noneMatch(it.process().orElseThrow().peers::ignores));
+            .allMatch(it ->
+                it.isAwake()
+                    && hasGoodDisk(it)
+                    && namesOnlyRunningNodes(it.ring())
+                    && all.stream().noneMatch(it.process().orElseThrow().peers::ignores));
   }
 
   private boolean namesOnlyRunningNodes(Ring ring) {
@@ -139,12 +138,11 @@ final class Availability {
   boolean hasBuiltDeclarations() {
     Declarations latest = world.members.latestCatalog().declarations();
     return world.members.inService().stream()
-        .allMatch(
-            it ->
-                it.catalog().declarations().equals(latest)
-                    && it.process()
-                        .filter(process -> process.replica.declared.nextPartition().isEmpty())
-                        .isPresent());
+        .allMatch(it ->
+            it.catalog().declarations().equals(latest)
+                && it.process()
+                    .filter(process -> process.replica.declared.nextPartition().isEmpty())
+                    .isPresent());
   }
 
   private static boolean answersQueries(Machine machine, int partition) {
@@ -166,23 +164,20 @@ final class Availability {
     List<Machine> island = all.stream().filter(asked::isJoinedTo).toList();
     boolean isClosed =
         island.stream()
-            .allMatch(
-                one ->
-                    all.stream()
-                        .allMatch(other -> one.isJoinedTo(other) == island.contains(other)));
+            .allMatch(one ->
+                all.stream().allMatch(other -> one.isJoinedTo(other) == island.contains(other)));
     List<Machine> named =
         island.stream()
             .filter(it -> asked.ring().preferenceList(item.partition()).contains(it.id))
             .filter(it -> !isOutdated(it, island))
-            .filter(
-                it ->
-                    !world.members.latestRing().isDeparting(it.id)
-                        || asked
-                            .ring()
-                            .isPrimary(
-                                it.id,
-                                item.partition(),
-                                asked.catalog().replicasOf(item.key().bucket())))
+            .filter(it ->
+                !world.members.latestRing().isDeparting(it.id)
+                    || asked
+                        .ring()
+                        .isPrimary(
+                            it.id,
+                            item.partition(),
+                            asked.catalog().replicasOf(item.key().bucket())))
             .toList();
     long accepting = named.stream().filter(it -> !it.hardware.isFull()).count();
     return deliversInTime()
@@ -218,13 +213,12 @@ final class Availability {
     return replicas.groups().size() == 1
         || fillsAllSlots
         || replicas.groups().stream()
-            .allMatch(
-                group ->
-                    group.slots().stream()
-                            .map(replicas.primaries()::get)
-                            .filter(accepting::contains)
-                            .count()
-                        >= item.settings().write());
+            .allMatch(group ->
+                group.slots().stream()
+                        .map(replicas.primaries()::get)
+                        .filter(accepting::contains)
+                        .count()
+                    >= item.settings().write());
   }
 
   private static boolean hasGoodDisk(Machine machine) {

@@ -141,23 +141,22 @@ final class Client {
     boolean isRequired = availability.mustRead();
     long current = startTimeout(() -> next());
     if (machine.process().isEmpty()) retry(current, tries, () -> read(item, tries - 1));
-    machine.deliver(
-        process ->
-            new KeyValue(process)
-                .get(
-                    item.key(),
-                    cluster.reading(item, machine),
-                    outcome -> {
-                      if (current != attempt) return;
-                      if (outcome instanceof ReadOutcome.Refused refused) {
-                        note(item, "is refused the read:", refused.why());
-                        availability.onReadRefused(item, isRequired, now, refused.why());
-                        retry(current, tries, () -> read(item, tries - 1));
-                      } else {
-                        check(item, outcome, earlier, health, majority);
-                        next();
-                      }
-                    }));
+    machine.deliver(process ->
+        new KeyValue(process)
+            .get(
+                item.key(),
+                cluster.reading(item, machine),
+                outcome -> {
+                  if (current != attempt) return;
+                  if (outcome instanceof ReadOutcome.Refused refused) {
+                    note(item, "is refused the read:", refused.why());
+                    availability.onReadRefused(item, isRequired, now, refused.why());
+                    retry(current, tries, () -> read(item, tries - 1));
+                  } else {
+                    check(item, outcome, earlier, health, majority);
+                    next();
+                  }
+                }));
   }
 
   private void readWithToken(Item item, int tries) {
@@ -257,30 +256,29 @@ final class Client {
       return;
     }
     long current = startTimeout(this::next);
-    machine.deliver(
-        process ->
-            batch.run(
-                (item, onEnd) -> {
-                  Events earlier = cluster.oracle.of(item).inQuorum();
-                  ReplicaHealth health = cluster.healthOf(item);
-                  var majority = new MajorityPromise(cluster, item, machine);
-                  long now = cluster.world.now();
-                  boolean isRequired = availability.mustRead();
-                  new KeyValue(process)
-                      .get(
-                          item.key(),
-                          cluster.readingInBatch(item, machine),
-                          outcome -> {
-                            if (outcome instanceof ReadOutcome.Refused refused)
-                              availability.onReadRefused(item, isRequired, now, refused.why());
-                            else if (current == attempt)
-                              check(item, outcome, earlier, health, majority);
-                            onEnd.run();
-                          });
-                },
-                () -> {
-                  if (current == attempt) next();
-                }));
+    machine.deliver(process ->
+        batch.run(
+            (item, onEnd) -> {
+              Events earlier = cluster.oracle.of(item).inQuorum();
+              ReplicaHealth health = cluster.healthOf(item);
+              var majority = new MajorityPromise(cluster, item, machine);
+              long now = cluster.world.now();
+              boolean isRequired = availability.mustRead();
+              new KeyValue(process)
+                  .get(
+                      item.key(),
+                      cluster.readingInBatch(item, machine),
+                      outcome -> {
+                        if (outcome instanceof ReadOutcome.Refused refused)
+                          availability.onReadRefused(item, isRequired, now, refused.why());
+                        else if (current == attempt)
+                          check(item, outcome, earlier, health, majority);
+                        onEnd.run();
+                      });
+            },
+            () -> {
+              if (current == attempt) next();
+            }));
   }
 
   Cluster cluster() {

@@ -44,15 +44,14 @@ record ClientBatch(Cluster cluster, Bucket bucket) {
             .run()
             .toCompletableFuture();
     // A stage would hide a violation, so the check is an event of its own.
-    results.whenComplete(
-        (all, failure) ->
-            world.timeline.after(
-                0,
-                () -> {
-                  if (!results.join().stream().map(Ended::item).toList().equals(begun))
-                    throw new ViolationException("a batch reports other keys than it has begun");
-                  world.count(ValueEvent.BATCHED_KEYS, begun.size());
-                  onEnd.run();
-                }));
+    results.whenComplete((all, failure) ->
+        world.timeline.after(
+            0,
+            () -> {
+              if (!results.join().stream().map(Ended::item).toList().equals(begun))
+                throw new ViolationException("a batch reports other keys than it has begun");
+              world.count(ValueEvent.BATCHED_KEYS, begun.size());
+              onEnd.run();
+            }));
   }
 }

@@ -39,12 +39,11 @@ final class Declarer {
     world.members.inService().stream()
         .filter(other -> other.isAwake() && !machine.isJoinedTo(other))
         .findFirst()
-        .ifPresent(
-            other -> {
-              world.count(ValueEvent.DECLARATIONS_DURING_SPLITS, 1);
-              add(new Declared(machine, bucket, "left_num"));
-              add(new Declared(other, bucket, "right_text"));
-            });
+        .ifPresent(other -> {
+          world.count(ValueEvent.DECLARATIONS_DURING_SPLITS, 1);
+          add(new Declared(machine, bucket, "left_num"));
+          add(new Declared(other, bucket, "right_text"));
+        });
   }
 
   private void add(Declared added) {

@@ -236,13 +236,12 @@ final class FaultyReplicas implements Observer {
 
   private void removeIfChanged(Merge sent, Reply reply) {
     NodeProcess sender = senders.get(sent);
-    sender.enqueue(
-        () -> {
-          Siblings now = sender.machine.hint(reply.from(), sent.key()).siblings();
-          if (reply instanceof VnodeProtocol.Stored
-              && !now.isEmpty()
-              && !now.hasSameVersionsAs(sent.siblings())) removeHint(sender, reply.from(), sent);
-        });
+    sender.enqueue(() -> {
+      Siblings now = sender.machine.hint(reply.from(), sent.key()).siblings();
+      if (reply instanceof VnodeProtocol.Stored
+          && !now.isEmpty()
+          && !now.hasSameVersionsAs(sent.siblings())) removeHint(sender, reply.from(), sent);
+    });
     sent.replyTo().tell(reply);
   }
 

@@ -131,13 +131,12 @@ final class KeyHistory {
     Events past = updates.isPresent() ? coveredBy(before) : seen.and(losersOf(before, version));
     add(version, past, updates.isPresent() ? past : seen);
     requests.created(request, version);
-    updates.ifPresent(
-        it ->
-            it.add(
-                version,
-                request,
-                Set.copyOf(dotsOf(past)),
-                Set.copyOf(dotsOf(request.seenVersions()))));
+    updates.ifPresent(it ->
+        it.add(
+            version,
+            request,
+            Set.copyOf(dotsOf(past)),
+            Set.copyOf(dotsOf(request.seenVersions()))));
   }
 
   /** Records the version of a copy whose time an origin has raised. */

@@ -238,12 +238,11 @@ final class Oracle {
     List<Machine> replicas = cluster.replicasOf(item);
     Siblings first = replicas.get(0).record(item.key()).siblings();
     return cluster.participants().stream()
-        .filter(
-            it ->
-                it.isDamaged()
-                    || !it.record(item.key())
-                        .siblings()
-                        .hasSameVersionsAs(replicas.contains(it) ? first : Siblings.NONE))
+        .filter(it ->
+            it.isDamaged()
+                || !it.record(item.key())
+                    .siblings()
+                    .hasSameVersionsAs(replicas.contains(it) ? first : Siblings.NONE))
         .map(it -> it.id)
         .toList();
   }

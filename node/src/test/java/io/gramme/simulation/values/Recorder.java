@@ -100,13 +100,12 @@ final class Recorder implements Observer {
     if (command instanceof StoreHint it)
       cluster
           .itemOf(it.key())
-          .ifPresent(
-              item ->
-                  onMerged(
-                      machine,
-                      item,
-                      "has for " + it.target() + " the hint",
-                      machine.hint(it.target(), it.key())));
+          .ifPresent(item ->
+              onMerged(
+                  machine,
+                  item,
+                  "has for " + it.target() + " the hint",
+                  machine.hint(it.target(), it.key())));
   }
 
   private void create(
@@ -184,11 +183,10 @@ final class Recorder implements Observer {
   public void onHintRemoved(Machine at, StoredCopy hint) {
     cluster
         .itemOf(hint.key())
-        .ifPresent(
-            item -> {
-              cluster.note(item, at.id, "deletes the hint for", hint.target().orElseThrow());
-              oracle.of(item).checkDelivered(hint.record().siblings());
-            });
+        .ifPresent(item -> {
+          cluster.note(item, at.id, "deletes the hint for", hint.target().orElseThrow());
+          oracle.of(item).checkDelivered(hint.record().siblings());
+        });
   }
 
   @Override
@@ -217,10 +215,9 @@ final class Recorder implements Observer {
         cluster
             .itemOf(entry.key())
             .filter(item -> !world.gone.isSurplus(entry))
-            .ifPresent(
-                item ->
-                    oracle.reap(
-                        item, from.machine.ring(), found.get(entry), confirmingSince.get(entry)));
+            .ifPresent(item ->
+                oracle.reap(
+                    item, from.machine.ring(), found.get(entry), confirmingSince.get(entry)));
     }
   }
 

@@ -233,14 +233,10 @@ final class RequestHistory {
     return !replaced.contains(shown)
         && copies.stream()
             .map(Copy::request)
-            .filter(
-                it ->
-                    it.seen().contains(twin.request().number())
-                        && !it.seenVersions().contains(shown))
-            .anyMatch(
-                it ->
-                    countSince(it.seenVersions(), twin.version().time())
-                        > REQUEST_ENTRIES_OF_VALUE);
+            .filter(it ->
+                it.seen().contains(twin.request().number()) && !it.seenVersions().contains(shown))
+            .anyMatch(it ->
+                countSince(it.seenVersions(), twin.version().time()) > REQUEST_ENTRIES_OF_VALUE);
   }
 
   private long countSince(Events versions, HybridTime time) {

@@ -209,10 +209,8 @@ public final class SessionClients implements Clients {
         && world.members.inService().stream().noneMatch(Machine::hasPendingHints)
         && sessions.keySet().stream()
             .map(this::copiesOf)
-            .allMatch(
-                all ->
-                    all.stream()
-                        .allMatch(it -> !it.isDeleted() && it.hasSameVersionsAs(all.get(0))));
+            .allMatch(all ->
+                all.stream().allMatch(it -> !it.isDeleted() && it.hasSameVersionsAs(all.get(0))));
   }
 
   private List<Siblings> copiesOf(Key key) {

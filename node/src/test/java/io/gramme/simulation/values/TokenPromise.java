@@ -83,19 +83,18 @@ final class TokenPromise {
     long sentMillis = cluster.world.now();
     boolean isRequired = cluster.availability.respondsPromptly() && areOnPrimaries();
     client.note(item, "reads with a token at", machine.id, token.dots().entries(), token.sources());
-    machine.deliver(
-        process ->
-            new KeyValue(process)
-                .get(
-                    item.key(),
-                    options(),
-                    outcome -> {
-                      if (!isAwaited.getAsBoolean()) return;
-                      if (outcome instanceof ReadOutcome.Refused refused)
-                        onRefused(refused.why(), isRequired, sentMillis);
-                      else onResult(outcome, sentMillis);
-                      then.accept(outcome);
-                    }));
+    machine.deliver(process ->
+        new KeyValue(process)
+            .get(
+                item.key(),
+                options(),
+                outcome -> {
+                  if (!isAwaited.getAsBoolean()) return;
+                  if (outcome instanceof ReadOutcome.Refused refused)
+                    onRefused(refused.why(), isRequired, sentMillis);
+                  else onResult(outcome, sentMillis);
+                  then.accept(outcome);
+                }));
   }
 
   private ReadOptions options() {

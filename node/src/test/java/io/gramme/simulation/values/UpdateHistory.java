@@ -135,10 +135,9 @@ final class UpdateHistory {
     return known.stream()
         .filter(
             dot -> requests.get(dot) != put && updateOf(requests.get(dot)).puts().containsKey(path))
-        .anyMatch(
-            dot ->
-                requests.get(dot).seen().contains(put.number())
-                    || pasts.get(dot).stream().anyMatch(earlier -> requests.get(earlier) == put));
+        .anyMatch(dot ->
+            requests.get(dot).seen().contains(put.number())
+                || pasts.get(dot).stream().anyMatch(earlier -> requests.get(earlier) == put));
   }
 
   private static boolean isRemoved(ClientRequest put, List<String> path, List<ClientRequest> all) {

@@ -129,17 +129,16 @@ public record ValueScenario(
     if (ValueFault.of(scenario.planted).pattern().startsWith("a read with R")
         && !scenario.hasFurtherReplicas) buckets.subList(0, 3).replaceAll(any -> buckets.get(3));
     if (scenario.planted == PlantedFault.REPLICAS_HIDE_LATER_TIMES)
-      buckets.replaceAll(
-          it ->
-              new BucketSettings(
-                  it.bucket(),
-                  3,
-                  2,
-                  2,
-                  Reconciliation.LAST_WRITE_WINS,
-                  Durability.OS,
-                  0,
-                  it.isStrict()));
+      buckets.replaceAll(it ->
+          new BucketSettings(
+              it.bucket(),
+              3,
+              2,
+              2,
+              Reconciliation.LAST_WRITE_WINS,
+              Durability.OS,
+              0,
+              it.isStrict()));
     if (scenario.shrinksBelowN) buckets.replaceAll(ValueScenario::withMajorities);
     boolean hasDataTypes =
         random.chance(500)

@@ -376,11 +376,10 @@ class GroupCommitTest {
     Store store = store(NO_FLUSH);
     for (int i = 0; i < 6; i++) put(store, key(i), i, i % 2 == 0 ? OS : BUFFERED);
     List<Key> seen = new ArrayList<>();
-    store.forEach(
-        (key, record) -> {
-          seen.add(key);
-          return seen.size() < 3;
-        });
+    store.forEach((key, record) -> {
+      seen.add(key);
+      return seen.size() < 3;
+    });
     assertThat(seen).containsExactly(key(0), key(1), key(2));
   }
 

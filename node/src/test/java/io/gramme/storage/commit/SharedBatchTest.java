@@ -97,10 +97,9 @@ class SharedBatchTest {
   @Test
   void writesAtOnceWhileExecutorStops() {
     later =
-        Optional.of(
-            task -> {
-              throw new RejectedExecutionException();
-            });
+        Optional.of(task -> {
+          throw new RejectedExecutionException();
+        });
 
     assertThat(put(1, Durability.OS).results()).containsExactly(STORED);
   }

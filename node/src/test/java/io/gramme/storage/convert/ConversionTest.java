@@ -123,22 +123,20 @@ class ConversionTest {
     fill(EngineChoice.LEVELDB_JAVA);
     List<String> steps = new ArrayList<>();
     Conversion.of(root, SETTINGS)
-        .run(
-            progress -> {
-              if (progress.phase() == Conversion.Phase.CHECKING) return;
-              String step = progress.part() + "-" + progress.phase() + "-" + progress.done();
-              steps.add(step);
-              copyAsKilled(step + "-start");
-              copyAsKilled(step + "-convert");
-            });
+        .run(progress -> {
+          if (progress.phase() == Conversion.Phase.CHECKING) return;
+          String step = progress.part() + "-" + progress.phase() + "-" + progress.done();
+          steps.add(step);
+          copyAsKilled(step + "-start");
+          copyAsKilled(step + "-convert");
+        });
     assertThat(steps).contains("HINTS-COPYING-0", "HINTS-COMPARING-0", "RECORDS-REPLACING-2");
     for (String step : steps) {
       StoppedNode startedFirst = new StoppedNode(scratch.at(step + "-start"));
-      startedFirst.run(
-          started -> {
-            started.assertHolds(COUNT);
-            started.write(COUNT, COUNT + 1);
-          });
+      startedFirst.run(started -> {
+        started.assertHolds(COUNT);
+        started.write(COUNT, COUNT + 1);
+      });
       assertThat(remains(startedFirst.root())).as(step).isEmpty();
       startedFirst.convert();
       assertConverted(startedFirst, COUNT + 1);
@@ -179,13 +177,11 @@ class ConversionTest {
     assertRefused(Conversion.of(root, SETTINGS.withEngine(EngineChoice.LEVELDB_JNI)), "to auto");
     assertRefused(new Conversion(root, SETTINGS, free::get), "the conversion needs");
     free.set(2 * reserve);
-    assertThatThrownBy(
-            () ->
-                new Conversion(root, SETTINGS, free::get)
-                    .run(
-                        progress -> {
-                          if (progress.part() == Part.RECORDS) free.set(reserve - 1);
-                        }))
+    assertThatThrownBy(() ->
+            new Conversion(root, SETTINGS, free::get)
+                .run(progress -> {
+                  if (progress.part() == Part.RECORDS) free.set(reserve - 1);
+                }))
         .hasMessageContaining("fell below");
 
     assertThat(contents(root)).isEqualTo(before);
@@ -202,11 +198,10 @@ class ConversionTest {
     assertRefused(Conversion.of(root, SETTINGS), "is damaged");
 
     assertThat(remains(root)).isEmpty();
-    node.run(
-        started -> {
-          assertThat(started.records().past()).isEqualTo(Database.Past.SUSPECT);
-          assertThat(started.records().damageSetAside()).isTrue();
-        });
+    node.run(started -> {
+      assertThat(started.records().past()).isEqualTo(Database.Past.SUSPECT);
+      assertThat(started.records().damageSetAside()).isTrue();
+    });
     assertThat(node.convert()).isNotEmpty();
   }
 
@@ -241,13 +236,12 @@ class ConversionTest {
   }
 
   private static void assertConverted(StoppedNode node, int count) {
-    node.run(
-        started -> {
-          assertThat(started.records().engineKind()).isEqualTo(EngineKind.ROCKSDB);
-          assertThat(started.hints().engineKind()).isEqualTo(EngineKind.ROCKSDB);
-          assertThat(started.records().past()).isEqualTo(Database.Past.CLEAN);
-          started.assertHolds(count);
-        });
+    node.run(started -> {
+      assertThat(started.records().engineKind()).isEqualTo(EngineKind.ROCKSDB);
+      assertThat(started.hints().engineKind()).isEqualTo(EngineKind.ROCKSDB);
+      assertThat(started.records().past()).isEqualTo(Database.Past.CLEAN);
+      started.assertHolds(count);
+    });
     assertThat(remains(node.root())).isEmpty();
   }
 

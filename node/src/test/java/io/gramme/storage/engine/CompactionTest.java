@@ -58,11 +58,10 @@ class CompactionTest {
         Engine engine = kind.open(scratch.path(), SETTINGS)) {
       AtomicInteger compactions = new AtomicInteger();
       CompletableFuture<Void> writes =
-          CompletableFuture.runAsync(
-              () -> {
-                for (int version = 0; version < 1_000 || compactions.get() < 3; version++)
-                  engine.write(List.of(change(random.nextInt(KEYS), version)), false);
-              });
+          CompletableFuture.runAsync(() -> {
+            for (int version = 0; version < 1_000 || compactions.get() < 3; version++)
+              engine.write(List.of(change(random.nextInt(KEYS), version)), false);
+          });
       for (int from = 0; !writes.isDone(); from = (from + 70) % KEYS) {
         engine.compact(key(from), key(from + 100), () -> true);
         compactions.incrementAndGet();

@@ -207,11 +207,10 @@ public abstract class EngineContract {
     try (Scratch scratch = Scratch.create();
         Engine engine = open(scratch.path())) {
       Thread writer =
-          new Thread(
-              () -> {
-                for (int i = 0; i < keys; i++)
-                  engine.write(List.of(new EntryChange.Put(number(i), number(i))), false);
-              });
+          new Thread(() -> {
+            for (int i = 0; i < keys; i++)
+              engine.write(List.of(new EntryChange.Put(number(i), number(i))), false);
+          });
       writer.start();
       SplittableRandom random = new SplittableRandom(1);
       while (writer.isAlive()) {

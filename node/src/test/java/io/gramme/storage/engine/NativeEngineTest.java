@@ -39,10 +39,9 @@ class NativeEngineTest extends EngineContract {
       Files.createDirectory(folder.resolve("%06d.sst".formatted(result)));
       try (Engine engine = open(folder)) {
         await()
-            .untilAsserted(
-                () ->
-                    assertThatThrownBy(() -> engine.write(List.of(numbered(0)), false))
-                        .isInstanceOf(StorageFailedException.class));
+            .untilAsserted(() ->
+                assertThatThrownBy(() -> engine.write(List.of(numbered(0)), false))
+                    .isInstanceOf(StorageFailedException.class));
         engine.recover();
         engine.write(List.of(numbered(5)), false);
         for (int number = 0; number <= 5; number++)

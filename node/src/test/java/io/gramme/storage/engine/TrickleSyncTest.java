@@ -63,11 +63,10 @@ class TrickleSyncTest {
 
       await()
           .pollInterval(Duration.ofMillis(1))
-          .until(
-              () -> {
-                engine.write(table, false);
-                return syncing.isDone();
-              });
+          .until(() -> {
+            engine.write(table, false);
+            return syncing.isDone();
+          });
     }
 
     await().until(() -> !syncing.join().isAlive());

@@ -58,11 +58,10 @@ public final class Audit {
     Audit audit = new Audit(partition);
     directory
         .store(partition)
-        .forEach(
-            (key, record) -> {
-              audit.add(key, record, directory.declaredIndexes().of(key.bucket()));
-              return true;
-            });
+        .forEach((key, record) -> {
+          audit.add(key, record, directory.declaredIndexes().of(key.bucket()));
+          return true;
+        });
     return audit;
   }
 
@@ -83,11 +82,10 @@ public final class Audit {
         longOf(digest.digest()));
     addTimeIndex(key, record);
     RecordTerms.of(key, record.siblings(), declared)
-        .forEach(
-            (term, expiry) ->
-                put(
-                    new TermKey(partition, key, term).toBytes(),
-                    longOf(record.siblings().size() > 1 ? ~expiry : expiry)));
+        .forEach((term, expiry) ->
+            put(
+                new TermKey(partition, key, term).toBytes(),
+                longOf(record.siblings().size() > 1 ? ~expiry : expiry)));
   }
 
   private void addTimeIndex(Key key, LocalRecord record) {
@@ -133,10 +131,8 @@ public final class Audit {
     assertThat(store.branch(replicas, TreeNode.ROOT)).isEqualTo(tree.branch(TreeNode.ROOT));
     leaves
         .get(replicas)
-        .forEach(
-            (leaf, expected) ->
-                assertThat(store.leaf(replicas, leaf))
-                    .containsExactlyInAnyOrderElementsOf(expected));
+        .forEach((leaf, expected) ->
+            assertThat(store.leaf(replicas, leaf)).containsExactlyInAnyOrderElementsOf(expected));
   }
 
   private void checkTombstones(Store store) {

@@ -90,11 +90,10 @@ class ChangeLogsTest extends LogFixture {
   void stopsBeforeAWriteThatAnotherHasOvertaken() {
     LogReader reader = LogReader.now(SHOP, logs);
     List<String> meanwhile = new ArrayList<>();
-    duringNextSubmit(
-        () -> {
-          write(2, SHOP, "fast");
-          meanwhile.addAll(reader.keys(logs));
-        });
+    duringNextSubmit(() -> {
+      write(2, SHOP, "fast");
+      meanwhile.addAll(reader.keys(logs));
+    });
     write("slow");
     assertThat(meanwhile).isEmpty();
     assertThat(reader.keys(logs)).containsExactly("slow", "fast");
@@ -194,11 +193,10 @@ class ChangeLogsTest extends LogFixture {
     follow();
     keepUp();
     LogReader reader = new LogReader(SHOP);
-    duringNextSubmit(
-        () -> {
-          follow(SHOP);
-          reader.page(logs, 0);
-        });
+    duringNextSubmit(() -> {
+      follow(SHOP);
+      reader.page(logs, 0);
+    });
     write("a");
     assertThat(reader.page(logs, 100).isContinued()).isFalse();
   }

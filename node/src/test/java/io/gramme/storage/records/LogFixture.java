@@ -72,11 +72,10 @@ abstract class LogFixture {
             .node(Cart.ANN)
             .randomness(random::nextLong)
             .freeBytes(freeBytes::get)
-            .nanos(
-                () -> {
-                  inNextSubmit.getAndSet(() -> {}).run();
-                  return nanos.get();
-                })
+            .nanos(() -> {
+              inNextSubmit.getAndSet(() -> {}).run();
+              return nanos.get();
+            })
             .engines(real -> engine == EngineChoice.MEMORY ? new FailingEngine(real, disk) : real)
             .boot(new BootId(boot))
             .open();

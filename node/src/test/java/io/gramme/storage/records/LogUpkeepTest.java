@@ -113,11 +113,10 @@ class LogUpkeepTest extends LogFixture {
   void deletesEntryOfAWriteThatOutlastsItsLog() {
     start(EngineChoice.MEMORY);
     write("a");
-    duringNextSubmit(
-        () -> {
-          follow();
-          keepUp();
-        });
+    duringNextSubmit(() -> {
+      follow();
+      keepUp();
+    });
     write("late");
     pass(MINUTE);
     keepUp();

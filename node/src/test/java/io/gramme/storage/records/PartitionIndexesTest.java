@@ -212,12 +212,11 @@ class PartitionIndexesTest {
   void voidsSeriesOfReleaseAndDeletesItsEntries() throws IOException {
     byte[] former = EntryKind.FORMER_TERM.begin(PARTITION).writeText("any term").toByteArray();
     Path formerSeries = data.resolve("index-series");
-    goBack(
-        () -> {
-          put(1, "a");
-          write(ChecksummedValue.ofLong(0).under(former));
-          IndexSeries.ofEmpty(directory.startCount()).writeTo(new DurableFile(formerSeries));
-        });
+    goBack(() -> {
+      put(1, "a");
+      write(ChecksummedValue.ofLong(0).under(former));
+      IndexSeries.ofEmpty(directory.startCount()).writeTo(new DurableFile(formerSeries));
+    });
     assertThat(formerSeries).doesNotExist();
     assertThat(store().hasCompleteIndexes()).isFalse();
     Audit.check(directory, PARTITION);

@@ -132,11 +132,10 @@ abstract class StoreContract {
   private TreeMap<Integer, LocalRecord> contents(Store store) {
     TreeMap<Integer, LocalRecord> contents = new TreeMap<>();
     List<Key> order = new ArrayList<>();
-    store.forEach(
-        (key, record) -> {
-          contents.put(Integer.parseInt(key.name().text().substring(4)), record);
-          return order.add(key);
-        });
+    store.forEach((key, record) -> {
+      contents.put(Integer.parseInt(key.name().text().substring(4)), record);
+      return order.add(key);
+    });
     assertThat(order).isSortedAccordingTo((a, b) -> a.name().compareTo(b.name()));
     return contents;
   }

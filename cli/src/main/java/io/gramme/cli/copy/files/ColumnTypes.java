@@ -62,10 +62,8 @@ record ColumnTypes(List<String> numbers, List<String> booleans) {
       JsonPointer field =
           DeclaredColumns.find(object, column, JsonPointer.empty())
               .filter(it -> object.at(it).isValueNode())
-              .orElseThrow(
-                  () ->
-                      new IllegalArgumentException(
-                          "'" + new Excerpt(column) + "' is no single value"));
+              .orElseThrow(() ->
+                  new IllegalArgumentException("'" + new Excerpt(column) + "' is no single value"));
       Optional<String> json =
           row.textsOf(column).stream().findFirst().map(it -> jsonOf(column, it));
       cells.put(field, json.orElse("null"));

@@ -55,12 +55,11 @@ final class DeclaredColumns {
       if (!(row.get() instanceof Row.Valid valid) || !valid.texts().containsKey(column)) continue;
       try {
         return find(outline(valid.json()), column, JsonPointer.empty())
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "the path '"
-                            + new Excerpt(column)
-                            + "' passes through an array, which a declared index cannot. Use --index"))
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "the path '"
+                        + new Excerpt(column)
+                        + "' passes through an array, which a declared index cannot. Use --index"))
             .toString();
       } catch (IOException e) {
         throw new UncheckedIOException(e);
@@ -97,18 +96,15 @@ final class DeclaredColumns {
     List<String> names = object.properties().stream().map(Map.Entry::getKey).toList();
     return names.stream()
         .filter(name -> path.startsWith(name + "."))
-        .flatMap(
-            name ->
-                find(
-                    object.get(name), path.substring(name.length() + 1), above.appendProperty(name))
-                    .stream())
+        .flatMap(name ->
+            find(object.get(name), path.substring(name.length() + 1), above.appendProperty(name))
+                .stream())
         .findFirst()
-        .or(
-            () ->
-                new ColumnNames(names)
-                    .find(path).stream()
-                        .mapToObj(at -> above.appendProperty(names.get(at)))
-                        .findFirst());
+        .or(() ->
+            new ColumnNames(names)
+                .find(path).stream()
+                    .mapToObj(at -> above.appendProperty(names.get(at)))
+                    .findFirst());
   }
 
   /** Applies the rules of the replicas to a row that the import stores. */

@@ -133,11 +133,10 @@ record FileFormats(GivenOptions given, Console console) {
     long size = file.size();
     AtomicLong rows = new AtomicLong();
     try {
-      return check.apply(
-          () -> {
-            if (rows.incrementAndGet() % ROWS_PER_REPORT == 0)
-              meter.show("checking rows", file.position(), size, ProgressBar.BYTES);
-          });
+      return check.apply(() -> {
+        if (rows.incrementAndGet() % ROWS_PER_REPORT == 0)
+          meter.show("checking rows", file.position(), size, ProgressBar.BYTES);
+      });
     } finally {
       meter.end();
     }

@@ -26,23 +26,21 @@ record GivenOptions(ParsedArguments parsed) {
 
   Optional<Integer> number(Option option, int min) {
     return text(option)
-        .map(
-            text ->
-                Optional.ofNullable(Ints.tryParse(text))
-                    .filter(number -> number >= min)
-                    .orElseThrow(() -> invalid(option, "a whole number of at least " + min)));
+        .map(text ->
+            Optional.ofNullable(Ints.tryParse(text))
+                .filter(number -> number >= min)
+                .orElseThrow(() -> invalid(option, "a whole number of at least " + min)));
   }
 
   /** The character between the cells of a table. */
   Optional<Character> separator(Option option) {
     return text(option)
-        .map(
-            text -> {
-              if (text.equals("tab") || text.equals("\\t")) return '\t';
-              if (!text.matches("[^\"\r\n]") || text.length() > 1)
-                throw invalid(option, "one character, or tab");
-              return text.charAt(0);
-            });
+        .map(text -> {
+          if (text.equals("tab") || text.equals("\\t")) return '\t';
+          if (!text.matches("[^\"\r\n]") || text.length() > 1)
+            throw invalid(option, "one character, or tab");
+          return text.charAt(0);
+        });
   }
 
   /** Whether an option with two possible values has the first. */

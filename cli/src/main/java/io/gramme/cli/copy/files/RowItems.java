@@ -66,11 +66,10 @@ final class RowItems implements FileSource.Items {
   public List<String> notes() {
     List<String> notes = new ArrayList<>(rows.notes());
     notes.addAll(declared.notes());
-    keyWithFraction.ifPresent(
-        key ->
-            notes.add(
-                "Warning: keys such as %s keep their decimal point. --number COLUMN removes it."
-                    .formatted(new Excerpt(key))));
+    keyWithFraction.ifPresent(key ->
+        notes.add(
+            "Warning: keys such as %s keep their decimal point. --number COLUMN removes it."
+                .formatted(new Excerpt(key))));
     for (int i = 0; i < withoutTerm.length; i++) {
       if (withoutTerm[i] == 0) continue;
       IndexColumn index = mapping.indexes().get(i);

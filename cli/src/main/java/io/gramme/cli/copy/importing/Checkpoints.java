@@ -40,10 +40,8 @@ final class Checkpoints implements AutoCloseable {
     if (!continues) {
       rejected
           .archive()
-          .ifPresent(
-              copy ->
-                  notes.accept(
-                      "The keys that the previous import rejected are now in " + copy + "."));
+          .ifPresent(copy ->
+              notes.accept("The keys that the previous import rejected are now in " + copy + "."));
       reached = Position.START;
       store();
     }

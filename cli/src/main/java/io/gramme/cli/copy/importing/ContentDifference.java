@@ -88,10 +88,9 @@ final class ContentDifference {
       return theirs.value() && !ours.value();
     if (source instanceof DataValue.Fields theirs && here instanceof DataValue.Fields ours)
       return theirs.values().entrySet().stream()
-          .anyMatch(
-              each ->
-                  !ours.values().containsKey(each.getKey())
-                      || hasMore(each.getValue(), ours.values().get(each.getKey())));
+          .anyMatch(each ->
+              !ours.values().containsKey(each.getKey())
+                  || hasMore(each.getValue(), ours.values().get(each.getKey())));
     return false;
   }
 

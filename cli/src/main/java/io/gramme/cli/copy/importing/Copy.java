@@ -107,10 +107,8 @@ final class Copy implements Mode {
     BucketProperties effective =
         properties
             .read(scope)
-            .orElseThrow(
-                () ->
-                    refused(
-                        "This ring has no bucket type " + bucket.type() + ". Create it first."));
+            .orElseThrow(() ->
+                refused("This ring has no bucket type " + bucket.type() + ". Create it first."));
     RecordPage page = records.read(bucket, List.of());
     long claimMillis = claim(bucket, page.nowMillis());
     if (!effective.lifetime().equals(Lifetime.ENDLESS))

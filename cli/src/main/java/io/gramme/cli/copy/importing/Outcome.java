@@ -90,11 +90,10 @@ public record Outcome(String origin, Optional<Key> key, Kind kind, String reason
   public ObjectNode document() {
     ObjectNode tree = NodeSession.document();
     if (!origin.isEmpty()) tree.put("origin", origin);
-    key.ifPresent(
-        it ->
-            tree.put("type", it.bucket().type())
-                .put("bucket", PercentCode.encode(it.bucket().name()))
-                .put("key", PercentCode.encode(it.name())));
+    key.ifPresent(it ->
+        tree.put("type", it.bucket().type())
+            .put("bucket", PercentCode.encode(it.bucket().name()))
+            .put("key", PercentCode.encode(it.name())));
     return tree.put("reason", reason);
   }
 }

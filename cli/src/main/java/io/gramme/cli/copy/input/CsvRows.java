@@ -146,11 +146,10 @@ final class CsvRows implements Row.Reader {
         Stream.of(rules, repeatedHeaders, rowCounts, emptyRows)
             .flatMap(it -> it.sentence().stream());
     Optional<String> warning =
-        guardedFormula.map(
-            cell ->
-                "Warning: cells such as "
-                    + new Excerpt(cell)
-                    + " keep their apostrophe. If an export has added it, repeat that with --keep-formulas.");
+        guardedFormula.map(cell ->
+            "Warning: cells such as "
+                + new Excerpt(cell)
+                + " keep their apostrophe. If an export has added it, repeat that with --keep-formulas.");
     return Stream.concat(skipped, warning.stream()).toList();
   }
 
@@ -166,12 +165,11 @@ final class CsvRows implements Row.Reader {
     return columns
         .columns()
         .filter(columns::isNamed)
-        .allMatch(
-            column -> {
-              int dashes = cells.row().text(column).strip().length();
-              int name = columns.nameOf(column).length();
-              return dashes == name || dashes >= Math.max(name, MIN_RULE);
-            });
+        .allMatch(column -> {
+          int dashes = cells.row().text(column).strip().length();
+          int name = columns.nameOf(column).length();
+          return dashes == name || dashes >= Math.max(name, MIN_RULE);
+        });
   }
 
   /** A line that can also be a row must have the right number. */
@@ -248,10 +246,8 @@ final class CsvRows implements Row.Reader {
     Optional<String> problem = problem(cells);
     if (problem.isPresent()) return new Row.Invalid(firstLine, problem.get());
     Map<String, List<String>> texts = new HashMap<>();
-    wanted.forEach(
-        (name, column) ->
-            texts.put(
-                name, cells.missing().get(column) ? List.of() : Row.trimmed(cells.text(column))));
+    wanted.forEach((name, column) ->
+        texts.put(name, cells.missing().get(column) ? List.of() : Row.trimmed(cells.text(column))));
     return new Row.Valid(firstLine, texts, json(cells));
   }
 

@@ -173,10 +173,9 @@ final class HeaderSearch {
       boolean isUncertain = isBelowGap || wanted.isEmpty();
       ColumnNames below =
           readings(line, lines.start()).stream()
-              .filter(
-                  it ->
-                      isUncertain && width == 1
-                          || it.dialect().separator() == found.dialect().separator())
+              .filter(it ->
+                  isUncertain && width == 1
+                      || it.dialect().separator() == found.dialect().separator())
               .map(CsvLayout::columns)
               .max(Comparator.comparingInt(ColumnNames::namedWidth))
               .orElseThrow();

@@ -107,14 +107,11 @@ final class JsonFields {
   /** The reason why a wanted field can be no key or term. */
   Optional<String> problem(String path) {
     return Optional.ofNullable(objects.get(path))
-        .map(
-            inner ->
-                "the field '%s' contains an object, and no text or number"
-                        .formatted(new Excerpt(path))
-                    + (inner.equals(path)
-                        ? ""
-                        : ". A path such as '%s' selects a field of it"
-                            .formatted(new Excerpt(inner))));
+        .map(inner ->
+            "the field '%s' contains an object, and no text or number".formatted(new Excerpt(path))
+                + (inner.equals(path)
+                    ? ""
+                    : ". A path such as '%s' selects a field of it".formatted(new Excerpt(inner))));
   }
 
   /** A sentence, after a space, with the options that lead to a field of this name; or nothing. */

@@ -46,12 +46,11 @@ public enum TypedJson {
   private static String escapeHalfPairs(String json) {
     StringBuilder text = new StringBuilder();
     json.codePoints()
-        .forEach(
-            c -> {
-              if (Character.getType(c) == Character.SURROGATE)
-                text.append("\\u").append(Integer.toHexString(c));
-              else text.appendCodePoint(c);
-            });
+        .forEach(c -> {
+          if (Character.getType(c) == Character.SURROGATE)
+            text.append("\\u").append(Integer.toHexString(c));
+          else text.appendCodePoint(c);
+        });
     return text.toString();
   }
 

@@ -56,9 +56,8 @@ final class DataValueFields {
     for (Part part : map.fields()) {
       Field field =
           Field.parse(map.code().bytes(part.name()))
-              .orElseThrow(
-                  () ->
-                      part.invalid("a name that ends in _counter, _set, _register, _flag or _map"));
+              .orElseThrow(() ->
+                  part.invalid("a name that ends in _counter, _set, _register, _flag or _map"));
       fields.put(field, read(field.type(), part));
     }
     return fields;

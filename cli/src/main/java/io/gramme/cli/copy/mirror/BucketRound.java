@@ -183,10 +183,9 @@ final class BucketRound {
   private BucketProperties propertiesAtTarget() {
     return new RingProperties(link.target().session())
         .read(Scope.of(bucket))
-        .orElseThrow(
-            () ->
-                new StoppedException(
-                    Exit.REFUSED, "The target has no bucket type " + bucket.type() + "."));
+        .orElseThrow(() ->
+            new StoppedException(
+                Exit.REFUSED, "The target has no bucket type " + bucket.type() + "."));
   }
 
   Bucket bucket() {

@@ -78,11 +78,9 @@ final class Conflicts {
   }
 
   private void printNew(Map<Scope, String> reasons, Map<Scope, String> before) {
-    reasons.forEach(
-        (scope, reason) -> {
-          if (!reason.equals(before.get(scope)))
-            print(RingProperties.nameOf(scope) + ": " + reason);
-        });
+    reasons.forEach((scope, reason) -> {
+      if (!reason.equals(before.get(scope))) print(RingProperties.nameOf(scope) + ": " + reason);
+    });
   }
 
   private void print(String line) {

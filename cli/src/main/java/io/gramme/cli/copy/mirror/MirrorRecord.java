@@ -54,16 +54,15 @@ record MirrorRecord(
         .map(it -> NodeResponse.of(new ObjectResponse(200, Map.of(), it.data().bytes())).tree())
         .filter(tree -> tree.path("round").isIntegralNumber())
         .findFirst()
-        .map(
-            tree ->
-                new MirrorRecord(
-                    id,
-                    tree.path("folder").asText(),
-                    tree.path("round").asLong(),
-                    tree.path("source").asText(),
-                    tree.path("selection").asText(),
-                    tree.path("conflicts").asLong(),
-                    tree.path("complete_millis").asLong()));
+        .map(tree ->
+            new MirrorRecord(
+                id,
+                tree.path("folder").asText(),
+                tree.path("round").asLong(),
+                tree.path("source").asText(),
+                tree.path("selection").asText(),
+                tree.path("conflicts").asLong(),
+                tree.path("complete_millis").asLong()));
   }
 
   Content content() {

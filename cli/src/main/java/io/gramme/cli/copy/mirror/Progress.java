@@ -125,15 +125,14 @@ record Progress(
     ObjectNode tree = NodeSession.document().put("format", FORMAT).put("folder", folder);
     ArrayNode buckets =
         tree.put("round", round).put("unnamed_conflicts", unnamedConflicts).putArray("buckets");
-    places.forEach(
-        (bucket, place) ->
-            buckets
-                .addObject()
-                .put("type", bucket.type())
-                .put("bucket", PercentCode.encode(bucket.name()))
-                .put("cursor", place.cursor())
-                .put("lists", place.lists().name())
-                .put("continuation", place.continuation()));
+    places.forEach((bucket, place) ->
+        buckets
+            .addObject()
+            .put("type", bucket.type())
+            .put("bucket", PercentCode.encode(bucket.name()))
+            .put("cursor", place.cursor())
+            .put("lists", place.lists().name())
+            .put("continuation", place.continuation()));
     directories.forEach(tree.putArray("directories")::add);
     tree.set("source", documentOf(rings.source()));
     tree.set("target", documentOf(rings.target()));

@@ -89,11 +89,9 @@ record Registration(Link link, boolean resynchronizes) {
     link.folder()
         .progress()
         .places()
-        .forEach(
-            (bucket, place) -> {
-              if (!link.selection().contains(Scope.of(bucket)))
-                places.put(bucket, place.unlisted());
-            });
+        .forEach((bucket, place) -> {
+          if (!link.selection().contains(Scope.of(bucket))) places.put(bucket, place.unlisted());
+        });
     if (link.folder().progress().isNew()) link.folder().lateWrites().beginWait();
     for (Bucket bucket : source.buckets())
       if (source.hasFeed(bucket)) {

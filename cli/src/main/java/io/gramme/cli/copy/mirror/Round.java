@@ -163,11 +163,10 @@ final class Round {
 
   /** The order changes, so that no bucket takes the room of all rounds. */
   private void readFeeds() {
-    places.forEach(
-        (bucket, place) -> {
-          if (Survey.includes(link.selection(), Scope.of(bucket)))
-            buckets.add(new BucketRound(link, bucket, place));
-        });
+    places.forEach((bucket, place) -> {
+      if (Survey.includes(link.selection(), Scope.of(bucket)))
+        buckets.add(new BucketRound(link, bucket, place));
+    });
     Collections.shuffle(buckets);
     failures.forEach(buckets, each -> each.readFeed(budget));
     if (!buckets.isEmpty() && buckets.stream().noneMatch(BucketRound::isRead))
@@ -221,14 +220,13 @@ final class Round {
     SmallBuckets atTarget = link.target().records().smallOf(unknown);
     for (Bucket bucket : unknown)
       needsSurvey |=
-          !failures.attempt(
-              () -> {
-                if (before.types().containsKey(bucket.type())
-                    && atTarget.of(bucket).filter(it -> it.keys().isEmpty()).isEmpty()
-                    && hasKeysAtTarget(bucket))
-                  conflicts.put(Scope.of(bucket), "it " + Conflicts.FILLED);
-                else added.add(bucket);
-              });
+          !failures.attempt(() -> {
+            if (before.types().containsKey(bucket.type())
+                && atTarget.of(bucket).filter(it -> it.keys().isEmpty()).isEmpty()
+                && hasKeysAtTarget(bucket))
+              conflicts.put(Scope.of(bucket), "it " + Conflicts.FILLED);
+            else added.add(bucket);
+          });
     kept.addAll(conflicts.keySet());
     SchemaCopy schema = SchemaCopy.run(survey, before, kept, session);
     conflicts.putAll(schema.conflicts());
@@ -293,12 +291,11 @@ final class Round {
               && !present.contains(each.bucket())
               && link.selection().buckets().isEmpty();
       if (isUnused || each.rejection().isPresent())
-        failures.attempt(
-            () -> {
-              if (hasKeysAtTarget(each.bucket())) return;
-              places.remove(each.bucket());
-              needsSurvey |= each.rejection().isPresent();
-            });
+        failures.attempt(() -> {
+          if (hasKeysAtTarget(each.bucket())) return;
+          places.remove(each.bucket());
+          needsSurvey |= each.rejection().isPresent();
+        });
     }
   }
 

@@ -101,10 +101,9 @@ final class TargetCommands {
     ObjectNode tree =
         NodeSession.document("source", record.source(), "selection", record.selection());
     tree.putNull("lag_seconds").putNull("complete_at");
-    lag.ifPresent(
-        it ->
-            tree.put("lag_seconds", it.toMillis() / 1000.0)
-                .put("complete_at", Instant.ofEpochMilli(record.completeMillis()).toString()));
+    lag.ifPresent(it ->
+        tree.put("lag_seconds", it.toMillis() / 1000.0)
+            .put("complete_at", Instant.ofEpochMilli(record.completeMillis()).toString()));
     return tree.put("conflicts", record.conflicts());
   }
 
@@ -141,14 +140,13 @@ final class TargetCommands {
     String sentence =
         keys.running().stream()
             .findFirst()
-            .map(
-                it ->
-                    "The mirror has ended. This ring has %s%s; conflicts: %d.%s"
-                        .formatted(
-                            it.completeMillis() == 0 ? "" : "a copy that is ",
-                            completeness(it),
-                            it.conflicts(),
-                            selection(it)))
+            .map(it ->
+                "The mirror has ended. This ring has %s%s; conflicts: %d.%s"
+                    .formatted(
+                        it.completeMillis() == 0 ? "" : "a copy that is ",
+                        completeness(it),
+                        it.conflicts(),
+                        selection(it)))
             .orElse("The mirror has ended already.");
     return NodeResponse.of(NodeSession.document("done", sentence));
   }

@@ -87,14 +87,13 @@ public final class SmallBuckets {
         Optional.ofNullable(document.get("last")).map(it -> PercentCode.decode(it.asText()));
     wantedFrom(first)
         .takeWhile(bucket -> last.map(it -> bucket.name().compareTo(it) <= 0).orElse(true))
-        .forEach(
-            bucket -> {
-              JsonNode names = keys.getOrDefault(bucket.name(), MissingNode.getInstance());
-              Listed listed =
-                  new Listed(
-                      RingRecords.names(names).map(name -> new Key(bucket, name)).toList(),
-                      deletes.contains(bucket.name()));
-              page.put(bucket, Optional.of(listed).filter(any -> !large.contains(bucket.name())));
-            });
+        .forEach(bucket -> {
+          JsonNode names = keys.getOrDefault(bucket.name(), MissingNode.getInstance());
+          Listed listed =
+              new Listed(
+                  RingRecords.names(names).map(name -> new Key(bucket, name)).toList(),
+                  deletes.contains(bucket.name()));
+          page.put(bucket, Optional.of(listed).filter(any -> !large.contains(bucket.name())));
+        });
   }
 }

@@ -84,12 +84,11 @@ final class RiakClient implements AutoCloseable {
    * @throws StoppedException if Riak does not answer
    */
   <T> T call(Code code, MessageLite request, Parser<T> response) {
-    return repeat(
-        connection -> {
-          connection.waitAtMost(TIMEOUT);
-          connection.send(code, request);
-          return response.parseFrom(connection.receive(code));
-        });
+    return repeat(connection -> {
+      connection.waitAtMost(TIMEOUT);
+      connection.send(code, request);
+      return response.parseFrom(connection.receive(code));
+    });
   }
 
   /** Runs an exchange that can be repeated. It throws like {@link #call}. */

@@ -114,12 +114,11 @@ record RiakLists(RiakClient client) {
   private <T> void stream(
       Scope scope, Code code, MessageLite request, Parser<T> parser, Predicate<T> onPart) {
     try {
-      client.repeat(
-          connection -> {
-            connection.waitAtMost(RiakClient.LIST_TIMEOUT);
-            connection.send(code, request);
-            while (true) if (onPart.test(parser.parseFrom(connection.receive(code)))) return true;
-          });
+      client.repeat(connection -> {
+        connection.waitAtMost(RiakClient.LIST_TIMEOUT);
+        connection.send(code, request);
+        while (true) if (onPart.test(parser.parseFrom(connection.receive(code)))) return true;
+      });
     } catch (RiakErrorException e) {
       throw e.stop(cannot("list", scope));
     }

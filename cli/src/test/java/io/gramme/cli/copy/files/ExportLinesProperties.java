@@ -115,10 +115,9 @@ class ExportLinesProperties {
             new ContentType(isJson ? Blob.utf8("application/json") : bytes(), bytes()),
             bytes(),
             some(() -> new Metadata.Link(bytes(), bytes(), bytes())),
-            some(
-                () ->
-                    new Metadata.Pair(
-                        random.nextBoolean() ? Blob.utf8("X-Riak-Meta-A") : bytes(), bytes())),
+            some(() ->
+                new Metadata.Pair(
+                    random.nextBoolean() ? Blob.utf8("X-Riak-Meta-A") : bytes(), bytes())),
             some(() -> new IndexEntry(index, bytes())));
     return metadata
         .toValue(isJson ? Blob.utf8(JSON.get(random.nextInt(JSON.size()))) : bytes())

@@ -20,11 +20,10 @@ class BatchSizeTest {
   }
 
   private int afterBatchOf(int millis) {
-    size.timing(
-        () -> {
-          nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(millis));
-          return Collections.nCopies(size.keys(), "copied");
-        });
+    size.timing(() -> {
+      nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(millis));
+      return Collections.nCopies(size.keys(), "copied");
+    });
     return size.keys();
   }
 }

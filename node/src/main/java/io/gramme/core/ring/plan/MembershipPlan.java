@@ -169,16 +169,15 @@ public record MembershipPlan(
     Map<NodeId, Double> idealBefore = before.claim().ideal();
     Map<NodeId, Double> idealAfter = after.claim().ideal();
     return nodes.stream()
-        .map(
-            node ->
-                new Balance(
-                    node,
-                    Collections.frequency(before.owners(), node),
-                    idealBefore.getOrDefault(node, 0.0),
-                    Collections.frequency(after.owners(), node),
-                    idealAfter.getOrDefault(node, 0.0),
-                    movement.in(node),
-                    movement.out(node)))
+        .map(node ->
+            new Balance(
+                node,
+                Collections.frequency(before.owners(), node),
+                idealBefore.getOrDefault(node, 0.0),
+                Collections.frequency(after.owners(), node),
+                idealAfter.getOrDefault(node, 0.0),
+                movement.in(node),
+                movement.out(node)))
         .toList();
   }
 

@@ -144,12 +144,11 @@ record PlanChecks(
     List<NodeId> outdated = new ArrayList<>();
     inputs
         .reports()
-        .forEach(
-            (node, report) -> {
-              boolean isSameRing = report.ring().equals(now.id());
-              if (isSameRing && !unsettled(now.with(report.progress())).equals(movingPartitions))
-                outdated.add(node);
-            });
+        .forEach((node, report) -> {
+          boolean isSameRing = report.ring().equals(now.id());
+          if (isSameRing && !unsettled(now.with(report.progress())).equals(movingPartitions))
+            outdated.add(node);
+        });
     if (!outdated.isEmpty())
       all.add(stillMoving(outdated + " have not received the end of the last change"));
   }

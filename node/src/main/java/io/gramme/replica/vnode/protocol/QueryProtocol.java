@@ -105,10 +105,9 @@ public interface QueryProtocol {
     /** The command for each vnode, unless the search {@link #readsTerms}. */
     public List<FindKeys> commands(ActorRef<Reply> collector) {
       return targets.stream()
-          .map(
-              it ->
-                  new FindKeys(
-                      it.request(), it.partition(), it.stamp(), search, deadlineMillis, collector))
+          .map(it ->
+              new FindKeys(
+                  it.request(), it.partition(), it.stamp(), search, deadlineMillis, collector))
           .toList();
     }
   }
@@ -166,10 +165,9 @@ public interface QueryProtocol {
     /** The response to each request number. */
     public List<TermsFound> split() {
       return parts.stream()
-          .map(
-              it ->
-                  new TermsFound(
-                      it.request(), from, new IndexPage(it.entries(), last, isEnd, contested)))
+          .map(it ->
+              new TermsFound(
+                  it.request(), from, new IndexPage(it.entries(), last, isEnd, contested)))
           .toList();
     }
   }

@@ -354,15 +354,14 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
     Map<NodeId, ActorRef<Bundle>> bundles = new HashMap<>();
     NodeRefs.of(Vnodes.PATH, system, node.id(), dependencies.vnodes())
         .all(peers)
-        .forEach(
-            (id, ref) -> {
-              vnodes.put(
-                  id,
-                  id.equals(node.id())
-                      ? ref::tell
-                      : BatchProtocol.batchingCommands(ref, getContext().getExecutionContext()));
-              bundles.put(id, ref.unsafeUpcast());
-            });
+        .forEach((id, ref) -> {
+          vnodes.put(
+              id,
+              id.equals(node.id())
+                  ? ref::tell
+                  : BatchProtocol.batchingCommands(ref, getContext().getExecutionContext()));
+          bundles.put(id, ref.unsafeUpcast());
+        });
     return new ActorTransport(
         vnodes,
         bundles,

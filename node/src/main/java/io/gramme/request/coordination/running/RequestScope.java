@@ -185,11 +185,10 @@ public final class RequestScope {
   public void whenEnded(Runnable action) {
     request
         .permit()
-        .whenReleased(
-            () -> {
-              action.run();
-              request.trace().end();
-            });
+        .whenReleased(() -> {
+          action.run();
+          request.trace().end();
+        });
   }
 
   /** Returns the request's share of the limits. */

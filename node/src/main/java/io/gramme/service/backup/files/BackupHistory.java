@@ -26,12 +26,11 @@ public record BackupHistory(RingIdentity ring, long reapMark, long reapedMillis)
   /** Reads the fields of a manifest; empty up to version 0.5.0. */
   static Optional<BackupHistory> parse(Map<String, String> fields) {
     return Optional.ofNullable(fields.get(ROOT))
-        .map(
-            root ->
-                new BackupHistory(
-                    new RingIdentity(new RingId(root), fields.getOrDefault(FOUNDERS, "")),
-                    Long.parseLong(fields.get(MARK)),
-                    Long.parseLong(fields.get(REAPED))));
+        .map(root ->
+            new BackupHistory(
+                new RingIdentity(new RingId(root), fields.getOrDefault(FOUNDERS, "")),
+                Long.parseLong(fields.get(MARK)),
+                Long.parseLong(fields.get(REAPED))));
   }
 
   /** The lines of a manifest. */

@@ -151,14 +151,13 @@ public final class BackupSet implements AutoCloseable {
     return unpacked
         .state()
         .ring()
-        .map(
-            ring ->
-                new BackupCoverage.Source(
-                    unpacked.node(),
-                    ring,
-                    backup.origin().needsRepair(),
-                    backup.ringInfo().filled(),
-                    age));
+        .map(ring ->
+            new BackupCoverage.Source(
+                unpacked.node(),
+                ring,
+                backup.origin().needsRepair(),
+                backup.ringInfo().filled(),
+                age));
   }
 
   /**

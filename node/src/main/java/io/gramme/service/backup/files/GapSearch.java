@@ -77,16 +77,14 @@ final class GapSearch {
   /** The gaps of all types, and of the buckets that differ from their type. */
   List<Gap> gaps() {
     Map<Lack, SortedSet<String>> names = new HashMap<>();
-    byScope.forEach(
-        (scope, lacks) -> {
-          if (!scope.isType() && lacks.equals(byScope.get(Scope.ofType(scope.type())))) return;
-          for (Lack lack : lacks)
-            names.computeIfAbsent(lack, any -> new TreeSet<>()).add(nameOf(scope));
-        });
+    byScope.forEach((scope, lacks) -> {
+      if (!scope.isType() && lacks.equals(byScope.get(Scope.ofType(scope.type())))) return;
+      for (Lack lack : lacks)
+        names.computeIfAbsent(lack, any -> new TreeSet<>()).add(nameOf(scope));
+    });
     List<Gap> gaps = new ArrayList<>();
-    names.forEach(
-        (lack, all) ->
-            gaps.add(new Gap(lack.cause(), lack.replicas(), List.copyOf(all), lack.partitions())));
+    names.forEach((lack, all) ->
+        gaps.add(new Gap(lack.cause(), lack.replicas(), List.copyOf(all), lack.partitions())));
     gaps.sort(
         Comparator.comparing(Gap::cause)
             .thenComparing(Gap::replicas)
@@ -97,9 +95,8 @@ final class GapSearch {
   /** The number of missing partitions of each type, and of each bucket with properties. */
   Map<Scope, Integer> missingByScope() {
     Map<Scope, Integer> missing = new HashMap<>();
-    byScope.forEach(
-        (scope, lacks) ->
-            missing.put(scope, lacks.stream().mapToInt(lack -> lack.partitions().size()).sum()));
+    byScope.forEach((scope, lacks) ->
+        missing.put(scope, lacks.stream().mapToInt(lack -> lack.partitions().size()).sum()));
     return missing;
   }
 

@@ -43,10 +43,9 @@ record HistoryChoice(List<StoredBackup> all) {
   List<String> sentencesBeside(RingIdentity chosen) {
     return histories().stream()
         .filter(history -> !history.get(0).ring().isSameHistory(chosen))
-        .map(
-            history ->
-                "Backups of another history are left out: %s. To use one, name its file."
-                    .formatted(describe(history)))
+        .map(history ->
+            "Backups of another history are left out: %s. To use one, name its file."
+                .formatted(describe(history)))
         .toList();
   }
 
@@ -57,14 +56,13 @@ record HistoryChoice(List<StoredBackup> all) {
         .filter(backup -> !backup.ring().isNone())
         .distinct()
         .sorted(Comparator.comparingLong(StoredBackup::takenMillis).reversed())
-        .forEach(
-            backup ->
-                histories.stream()
-                    .filter(history -> history.get(0).ring().isSameHistory(backup.ring()))
-                    .findFirst()
-                    .ifPresentOrElse(
-                        history -> history.add(backup),
-                        () -> histories.add(new ArrayList<>(List.of(backup)))));
+        .forEach(backup ->
+            histories.stream()
+                .filter(history -> history.get(0).ring().isSameHistory(backup.ring()))
+                .findFirst()
+                .ifPresentOrElse(
+                    history -> history.add(backup),
+                    () -> histories.add(new ArrayList<>(List.of(backup)))));
     return histories;
   }
 

@@ -44,27 +44,25 @@ public final class LeftOutBackups {
   LeftOutBackups(BackupSelection selection, Map<Path, UnpackedBackup> backups, RingState state) {
     otherHistories = selection.otherHistories();
     Map<Path, UnpackedBackup> others = new LinkedHashMap<>();
-    backups.forEach(
-        (manifest, backup) -> {
-          if (isOfFormerMember(backup, state) && !selection.named().contains(manifest)) {
-            manifests.add(manifest);
-            ofFormerMembers.put(backup.node(), manifest);
-          } else {
-            others.put(manifest, backup);
-          }
-        });
+    backups.forEach((manifest, backup) -> {
+      if (isOfFormerMember(backup, state) && !selection.named().contains(manifest)) {
+        manifests.add(manifest);
+        ofFormerMembers.put(backup.node(), manifest);
+      } else {
+        others.put(manifest, backup);
+      }
+    });
     others.values().forEach(each -> ofFormerMembers.remove(each.node()));
     List<BackupManifest> peers = others.values().stream().map(UnpackedBackup::backup).toList();
-    others.forEach(
-        (manifest, each) -> {
-          if (isOfFormerMember(each, state)) {
-            named.put(manifest, "backup of %s is that of a former member".formatted(each.node()));
-          } else if (BackupAge.canReviveKeys(each.backup(), peers)) {
-            if (selection.namedFiles().contains(manifest))
-              named.put(manifest, OUTDATED.formatted(each.node()));
-            else outdated.put(manifest, each.node());
-          }
-        });
+    others.forEach((manifest, each) -> {
+      if (isOfFormerMember(each, state)) {
+        named.put(manifest, "backup of %s is that of a former member".formatted(each.node()));
+      } else if (BackupAge.canReviveKeys(each.backup(), peers)) {
+        if (selection.namedFiles().contains(manifest))
+          named.put(manifest, OUTDATED.formatted(each.node()));
+        else outdated.put(manifest, each.node());
+      }
+    });
     manifests.addAll(outdated.keySet());
   }
 
@@ -81,28 +79,25 @@ public final class LeftOutBackups {
   /** Sentences for operators that name each backup that is left out, and how to include it. */
   public List<String> sentences() {
     List<String> sentences = new ArrayList<>(otherHistories);
-    outdated.forEach(
-        (manifest, node) ->
-            sentences.add(
-                ("The %s, and is left out. If it has the only copy of keys, also name %s, and add"
-                        + " --force; deleted keys can then return.")
-                    .formatted(OUTDATED.formatted(node), manifest)));
-    ofFormerMembers.forEach(
-        (node, manifest) ->
-            sentences.add(
-                ("The backup of the former member %s is left out. If it has the only copy of keys"
-                        + " (n_val 1 after force-remove), also name %s, and add --force; deleted keys"
-                        + " can then return.")
-                    .formatted(node, manifest.getParent())));
+    outdated.forEach((manifest, node) ->
+        sentences.add(
+            ("The %s, and is left out. If it has the only copy of keys, also name %s, and add"
+                    + " --force; deleted keys can then return.")
+                .formatted(OUTDATED.formatted(node), manifest)));
+    ofFormerMembers.forEach((node, manifest) ->
+        sentences.add(
+            ("The backup of the former member %s is left out. If it has the only copy of keys"
+                    + " (n_val 1 after force-remove), also name %s, and add --force; deleted keys"
+                    + " can then return.")
+                .formatted(node, manifest.getParent())));
     return sentences;
   }
 
   /** A warning on each backup that is read only because the operator has named it. */
   public List<String> warnings() {
     return named.entrySet().stream()
-        .map(
-            it ->
-                "the %s, so deleted keys can return from %s.".formatted(it.getValue(), it.getKey()))
+        .map(it ->
+            "the %s, so deleted keys can return from %s.".formatted(it.getValue(), it.getKey()))
         .toList();
   }
 

@@ -13,11 +13,10 @@ record DiskFindings(ClusterState cluster) {
   /** At most one problem per member. Its hints are on the disk of its records. */
   List<Problem> problems() {
     return cluster.members().stream()
-        .flatMap(
-            member ->
-                problem(member, member.report().writeFault(), "writes")
-                    .or(() -> problem(member, member.report().hintWriteFault(), "hints"))
-                    .stream())
+        .flatMap(member ->
+            problem(member, member.report().writeFault(), "writes")
+                .or(() -> problem(member, member.report().hintWriteFault(), "hints"))
+                .stream())
         .toList();
   }
 

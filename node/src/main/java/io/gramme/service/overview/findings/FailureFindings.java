@@ -24,11 +24,10 @@ record FailureFindings(ClusterState cluster) {
           .report()
           .failures()
           .filter(it -> it.isProblem() && causes.test(it.cause()))
-          .ifPresent(
-              it ->
-                  byCause
-                      .computeIfAbsent(it.cause(), any -> new ArrayList<>())
-                      .add(new Failing(member, it)));
+          .ifPresent(it ->
+              byCause
+                  .computeIfAbsent(it.cause(), any -> new ArrayList<>())
+                  .add(new Failing(member, it)));
     return byCause.values().stream().map(this::problem).toList();
   }
 

@@ -86,25 +86,24 @@ public record Findings(ClusterState cluster) {
         cluster.moves().stream()
             .filter(move -> move.isFailingAt(cluster.nowMillis()))
             .collect(Collectors.groupingBy(Move::to, TreeMap::new, Collectors.toList()));
-    failing.forEach(
-        (to, moves) -> {
-          Count transfers = new Count(moves.size(), "transfer");
-          Repair repair = repairOfTransfers(to);
-          found.add(
-              new Problem(
-                  Severity.WARNING,
-                  "transfers_failing",
-                  List.of(to),
-                  moves.stream().mapToLong(Move::failingSinceMillis).min().orElse(0),
-                  transfers + " to " + to + transfers.verb(" fails.", " fail."),
-                  effectOfWaitingTransfers("these")
-                      + " "
-                      + to
-                      + " retries automatically. Last error: "
-                      + moves.get(0).lastError(),
-                  repair.advice(),
-                  repair.command()));
-        });
+    failing.forEach((to, moves) -> {
+      Count transfers = new Count(moves.size(), "transfer");
+      Repair repair = repairOfTransfers(to);
+      found.add(
+          new Problem(
+              Severity.WARNING,
+              "transfers_failing",
+              List.of(to),
+              moves.stream().mapToLong(Move::failingSinceMillis).min().orElse(0),
+              transfers + " to " + to + transfers.verb(" fails.", " fail."),
+              effectOfWaitingTransfers("these")
+                  + " "
+                  + to
+                  + " retries automatically. Last error: "
+                  + moves.get(0).lastError(),
+              repair.advice(),
+              repair.command()));
+    });
   }
 
   private Repair repairOfTransfers(String to) {

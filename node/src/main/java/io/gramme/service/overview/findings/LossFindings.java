@@ -28,11 +28,10 @@ record LossFindings(ClusterState cluster, RingHealth ring) {
 
   private List<MemberState> recent(ToLongFunction<MemberReport> time) {
     return cluster.members().stream()
-        .filter(
-            member -> {
-              long atMillis = time.applyAsLong(member.report());
-              return atMillis != 0 && cluster.nowMillis() - atMillis <= LOSS_MILLIS;
-            })
+        .filter(member -> {
+          long atMillis = time.applyAsLong(member.report());
+          return atMillis != 0 && cluster.nowMillis() - atMillis <= LOSS_MILLIS;
+        })
         .toList();
   }
 

@@ -44,11 +44,10 @@ record SettingFindings(ClusterState cluster) {
   private Optional<Problem> problem(String name, Severity severity, String effect) {
     List<Difference> all =
         cluster.members().stream()
-            .flatMap(
-                member ->
-                    member.report().unusedSettings().stream()
-                        .filter(setting -> setting.name().equals(name))
-                        .map(setting -> new Difference(member.id(), setting)))
+            .flatMap(member ->
+                member.report().unusedSettings().stream()
+                    .filter(setting -> setting.name().equals(name))
+                    .map(setting -> new Difference(member.id(), setting)))
             .toList();
     if (all.isEmpty()) return Optional.empty();
     return Optional.of(

@@ -94,12 +94,11 @@ class ClaimTest {
     Claim claim = new Claim(numbered(3, 1), 64, 3);
     assertThat(claim.violations(claim.first()))
         .hasSize(2)
-        .allSatisfy(
-            violation -> {
-              assertThat(violation.rule()).isEqualTo(Rule.DISTINCT_NODES);
-              assertThat(violation.avoidable()).isFalse();
-              assertThat(violation.message()).contains("unavoidable");
-            });
+        .allSatisfy(violation -> {
+          assertThat(violation.rule()).isEqualTo(Rule.DISTINCT_NODES);
+          assertThat(violation.avoidable()).isFalse();
+          assertThat(violation.message()).contains("unavoidable");
+        });
   }
 
   @Test

@@ -159,12 +159,11 @@ class CoordinatorsTest {
     assertThat(stats.total(Metric.REQUESTS_OVERLOADED)).isEqualTo(3);
     first.replyTo().tell(new KeyRead(first.request(), ANN, MILK, POLICY, true));
     reader.expectMessageClass(ReadOutcome.Found.class);
-    reader.awaitAssert(
-        () -> {
-          coordinators.tell(new Coordinators.Read(readPlan(1, ANN), LONG, reader.getRef()::tell));
-          vnodes.expectMessageClass(Get.class, Duration.ofMillis(100));
-          return true;
-        });
+    reader.awaitAssert(() -> {
+      coordinators.tell(new Coordinators.Read(readPlan(1, ANN), LONG, reader.getRef()::tell));
+      vnodes.expectMessageClass(Get.class, Duration.ofMillis(100));
+      return true;
+    });
   }
 
   /** Runs many more requests than the limit, one after the other. */
@@ -172,12 +171,11 @@ class CoordinatorsTest {
   void releasesPermitWhenRequestEnds() {
     for (int i = 0; i < 50; i++) {
       CreateVersion create =
-          writer.awaitAssert(
-              () -> {
-                coordinators.tell(
-                    new Coordinators.Write(writePlan(1, ANN), "", LONG, writer.getRef()::tell));
-                return vnodes.expectMessageClass(CreateVersion.class, Duration.ofMillis(100));
-              });
+          writer.awaitAssert(() -> {
+            coordinators.tell(
+                new Coordinators.Write(writePlan(1, ANN), "", LONG, writer.getRef()::tell));
+            return vnodes.expectMessageClass(CreateVersion.class, Duration.ofMillis(100));
+          });
       create.replyTo().tell(new VersionCreated(create.request(), ANN, MILK));
       writer.fishForMessage(
           LONG,
@@ -193,12 +191,11 @@ class CoordinatorsTest {
   void releasesPermitWhenActorFails() {
     for (int i = 0; i < 5; i++) {
       Get get =
-          reader.awaitAssert(
-              () -> {
-                coordinators.tell(
-                    new Coordinators.Read(readPlan(1, ANN), LONG, CoordinatorsTest::fail));
-                return vnodes.expectMessageClass(Get.class, Duration.ofMillis(100));
-              });
+          reader.awaitAssert(() -> {
+            coordinators.tell(
+                new Coordinators.Read(readPlan(1, ANN), LONG, CoordinatorsTest::fail));
+            return vnodes.expectMessageClass(Get.class, Duration.ofMillis(100));
+          });
       get.replyTo().tell(new KeyRead(get.request(), ANN, MILK, POLICY, true));
     }
   }
@@ -439,11 +436,10 @@ class CoordinatorsTest {
 
   /** Timers run only here, so no timeout passes while a test prepares a response. */
   private static <M, T extends M> T passTimeUntil(TestProbe<M> probe, Class<T> expected) {
-    return probe.awaitAssert(
-        () -> {
-          ManualTime.get(kit.system()).timePasses(TIMEOUT);
-          return probe.expectMessageClass(expected, Duration.ofMillis(100));
-        });
+    return probe.awaitAssert(() -> {
+      ManualTime.get(kit.system()).timePasses(TIMEOUT);
+      return probe.expectMessageClass(expected, Duration.ofMillis(100));
+    });
   }
 
   private static Siblings large(long bytes) {

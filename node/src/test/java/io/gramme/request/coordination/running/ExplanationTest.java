@@ -307,16 +307,14 @@ class ExplanationTest {
 
   private ActorRef<RequestEvent> write(Set<NodeId> reachable, List<NodeId> candidates) {
     AdmittedRequest request = request(Reach.of(reachable));
-    return begin(
-        host ->
-            new WriteCoordinator(
-                host,
-                request,
-                writePlan(),
-                candidates,
-                new WriteIdentities(
-                    new HybridClock(() -> 1_000, 10_000), () -> 1_000, 2_000, () -> 7),
-                outcome -> linesAtReply.addAll(lines())));
+    return begin(host ->
+        new WriteCoordinator(
+            host,
+            request,
+            writePlan(),
+            candidates,
+            new WriteIdentities(new HybridClock(() -> 1_000, 10_000), () -> 1_000, 2_000, () -> 7),
+            outcome -> linesAtReply.addAll(lines())));
   }
 
   private ActorRef<RequestEvent> begin(Function<RequestHost, Coordinator> coordinator) {

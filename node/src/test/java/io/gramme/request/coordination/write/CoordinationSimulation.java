@@ -334,12 +334,11 @@ final class CoordinationSimulation extends RoundSimulation {
   boolean contains(Siblings siblings, Version version) {
     Comparator<Version> byAge = Comparator.comparing(Version::time).thenComparing(Version::dot);
     return siblings.versions().stream()
-        .anyMatch(
-            held ->
-                held.dot().equals(version.dot())
-                    || held.supersedes(version)
-                    || reconciliation == Reconciliation.LAST_WRITE_WINS
-                        && byAge.compare(held, version) > 0);
+        .anyMatch(held ->
+            held.dot().equals(version.dot())
+                || held.supersedes(version)
+                || reconciliation == Reconciliation.LAST_WRITE_WINS
+                    && byAge.compare(held, version) > 0);
   }
 
   /** Counts each slot once, by its primary or by a hint on another node. */

@@ -245,14 +245,13 @@ class BackupCoverageTest {
 
   private static List<Source> sources(BackupManifest... all) {
     return Stream.of(all)
-        .map(
-            each ->
-                new Source(
-                    each.origin().node(),
-                    THREE,
-                    false,
-                    each.ringInfo().filled(),
-                    BackupAge.of(each, List.of(all))))
+        .map(each ->
+            new Source(
+                each.origin().node(),
+                THREE,
+                false,
+                each.ringInfo().filled(),
+                BackupAge.of(each, List.of(all))))
         .toList();
   }
 
@@ -281,10 +280,9 @@ class BackupCoverageTest {
         ring,
         catalog,
         sources.stream()
-            .map(
-                each ->
-                    new Source(
-                        each.node(), each.ring(), each.needsRepair(), filled(catalog), each.age()))
+            .map(each ->
+                new Source(
+                    each.node(), each.ring(), each.needsRepair(), filled(catalog), each.age()))
             .toList());
   }
 

@@ -175,11 +175,10 @@ class BackupSetTest {
         "ann",
         EngineChoice.AUTO,
         node ->
-            all.forEach(
-                (key, record) -> {
-                  if (seeded.nextInt(4) == 0) node.hint("cat", key, record);
-                  else node.put(seeded.nextInt(8), key, record);
-                }));
+            all.forEach((key, record) -> {
+              if (seeded.nextInt(4) == 0) node.hint("cat", key, record);
+              else node.put(seeded.nextInt(8), key, record);
+            }));
     try (BackupSet set = open()) {
       SortedKeys keys = new SortedKeys(set);
       assertThat(keys.buckets()).isEqualTo(buckets);

@@ -96,13 +96,12 @@ class NodeBackupTest {
     AtomicInteger acknowledged = new AtomicInteger();
     BooleanSupplier isComplete = () -> acknowledged.get() >= LAST_NUMBER;
     Thread load =
-        new Thread(
-            () -> {
-              for (int i = 0; i < LAST_NUMBER; i++) {
-                node.put(i, Durability.OS);
-                acknowledged.set(i + 1);
-              }
-            });
+        new Thread(() -> {
+          for (int i = 0; i < LAST_NUMBER; i++) {
+            node.put(i, Durability.OS);
+            acknowledged.set(i + 1);
+          }
+        });
     load.start();
     int restored = 0;
     for (int round = 0; !isComplete.getAsBoolean() || round == 0; round++) {
@@ -184,13 +183,12 @@ class NodeBackupTest {
       // The write after a large one begins a new log, and a table for the old one.
       put(engine, 0, large);
       put(engine, 1, new byte[1]);
-      engine.withStableFiles(
-          () -> {
-            put(engine, 2, large);
-            put(engine, 3, new byte[1]);
-            assertThatCode(() -> new DatabaseSnapshot(engine, writer, folder).copyTo(copy))
-                .doesNotThrowAnyException();
-          });
+      engine.withStableFiles(() -> {
+        put(engine, 2, large);
+        put(engine, 3, new byte[1]);
+        assertThatCode(() -> new DatabaseSnapshot(engine, writer, folder).copyTo(copy))
+            .doesNotThrowAnyException();
+      });
     }
     assertThat(Scratch.files(copy, FolderInspection.LOGS)).hasSizeGreaterThan(1);
     assertThat(Scratch.files(copy, FolderInspection.TABLES)).isNotEmpty();
@@ -460,9 +458,8 @@ class NodeBackupTest {
     for (int i = 500; i < 2_000; i++) node.put(i, Durability.OS);
     AtomicInteger asked = new AtomicInteger();
     nowMillis += 1_000;
-    assertThatThrownBy(
-            () ->
-                node.nodeBackup().run(ALL, nowMillis, far -> {}, () -> asked.incrementAndGet() > 9))
+    assertThatThrownBy(() ->
+            node.nodeBackup().run(ALL, nowMillis, far -> {}, () -> asked.incrementAndGet() > 9))
         .isInstanceOf(StorageFailedException.class);
     assertThat(repository.manifests()).containsExactly(repository.manifestOf(whole.name()));
     assertThat(Scratch.files(repository.files(), ".*part")).isEmpty();
@@ -476,9 +473,8 @@ class NodeBackupTest {
   void deletesItsCopiesWhenItFails() throws IOException {
     NodeBackup backup = running("node", EngineChoice.AUTO).nodeBackup();
     AtomicInteger copied = new AtomicInteger();
-    assertThatThrownBy(
-            () ->
-                backup.run(ALL, nowMillis, far -> copied.set(far.files()), () -> copied.get() > 1))
+    assertThatThrownBy(() ->
+            backup.run(ALL, nowMillis, far -> copied.set(far.files()), () -> copied.get() > 1))
         .isInstanceOf(StorageFailedException.class);
     assertThat(repository.files()).isEmptyDirectory();
   }
@@ -604,9 +600,8 @@ class NodeBackupTest {
     List<Integer> numbers = new ArrayList<>();
     directory
         .store(PARTITION)
-        .forEach(
-            (key, record) ->
-                numbers.add(Integer.parseInt(key.name().text().substring("cart".length()))));
+        .forEach((key, record) ->
+            numbers.add(Integer.parseInt(key.name().text().substring("cart".length()))));
     for (int i = 0; i < numbers.size(); i++) assertThat(numbers.get(i)).isEqualTo(i);
     assertThat(directory.store(PARTITION).recount()).as("entries that a recount corrects").isZero();
     return numbers.size();

@@ -25,11 +25,10 @@ class BackupFindingsTest {
         .containsExactly(tuple(Severity.INFO, "ann has no backup yet."));
     assertThat(problems(withoutBackupFor(49)))
         .singleElement()
-        .satisfies(
-            it -> {
-              assertThat(it.severity()).isEqualTo(Severity.WARNING);
-              assertThat(it.advice()).contains("gramme.backup.dir and gramme.backup.at");
-            });
+        .satisfies(it -> {
+          assertThat(it.severity()).isEqualTo(Severity.WARNING);
+          assertThat(it.advice()).contains("gramme.backup.dir and gramme.backup.at");
+        });
   }
 
   @Test
@@ -44,11 +43,10 @@ class BackupFindingsTest {
     Map<String, ?> failed = Map.of("at", "02:30", "keep", 7, "error", "cat is unreachable");
     assertThat(problems(scheduled("ann", failed), scheduled("bob", SCHEDULE)))
         .singleElement()
-        .satisfies(
-            it -> {
-              assertThat(it.severity()).isEqualTo(Severity.WARNING);
-              assertThat(it.effect()).endsWith("Reason: cat is unreachable");
-            });
+        .satisfies(it -> {
+          assertThat(it.severity()).isEqualTo(Severity.WARNING);
+          assertThat(it.effect()).endsWith("Reason: cat is unreachable");
+        });
   }
 
   @Test
