@@ -39,33 +39,30 @@ public record RefusalResponse(Refusal refusal) {
 
   /** The reason for programs. */
   public ErrorReason reason() {
-    // A candidate that has become unreachable may have received the write.
-    if (refusal instanceof Refusal.NotReady it)
-      return it.why().equals(Refusal.NO_COORDINATOR)
-          ? ErrorReason.NO_QUORUM
-          : ErrorReason.NOT_READY;
-    if (refusal instanceof Refusal.NoMajority || refusal instanceof Refusal.WrongTime)
-      return ErrorReason.NOT_READY;
-    if (refusal instanceof Refusal.Overloaded) return ErrorReason.OVERLOADED;
-    if (refusal instanceof Refusal.DiskError) return ErrorReason.DISK_ERROR;
-    if (refusal instanceof Refusal.TokenUnsatisfied) return ErrorReason.TOKEN_UNSATISFIED;
-    if (refusal instanceof Refusal.Unsatisfied || refusal instanceof Refusal.RingChanged)
-      return ErrorReason.NO_QUORUM;
-    if (refusal instanceof Refusal.TimedOut) return ErrorReason.TIMED_OUT;
-    if (refusal instanceof Refusal.TooManySiblings) return ErrorReason.TOO_MANY_SIBLINGS;
-    if (refusal instanceof Refusal.WrongDataType) return ErrorReason.WRONG_DATA_TYPE;
-    if (refusal instanceof Refusal.ConditionFailed) return ErrorReason.CHANGED;
-    return refusal.mayBeApplied() ? ErrorReason.OUTCOME_UNKNOWN : ErrorReason.OTHER;
+    return switch (refusal) {
+      // A candidate that has become unreachable may have received the write.
+      case Refusal.NotReady(String why) when why.equals(Refusal.NO_COORDINATOR) ->
+          ErrorReason.NO_QUORUM;
+      case Refusal.NotReady _, Refusal.NoMajority _, Refusal.WrongTime _ -> ErrorReason.NOT_READY;
+      case Refusal.Overloaded _ -> ErrorReason.OVERLOADED;
+      case Refusal.DiskError _ -> ErrorReason.DISK_ERROR;
+      case Refusal.TokenUnsatisfied _ -> ErrorReason.TOKEN_UNSATISFIED;
+      case Refusal.Unsatisfied _, Refusal.RingChanged _ -> ErrorReason.NO_QUORUM;
+      case Refusal.TimedOut _ -> ErrorReason.TIMED_OUT;
+      case Refusal.TooManySiblings _ -> ErrorReason.TOO_MANY_SIBLINGS;
+      case Refusal.WrongDataType _ -> ErrorReason.WRONG_DATA_TYPE;
+      case Refusal.ConditionFailed _ -> ErrorReason.CHANGED;
+      default -> refusal.mayBeApplied() ? ErrorReason.OUTCOME_UNKNOWN : ErrorReason.OTHER;
+    };
   }
 
   private int status() {
-    if (refusal instanceof Refusal.QuorumExceedsReplicas) return 400;
-    if (refusal instanceof Refusal.TooManySiblings || refusal instanceof Refusal.WrongDataType)
-      return 409;
-    if (refusal instanceof Refusal.ContextOutdated) return 412;
-    if (refusal instanceof Refusal.ObjectTooLarge
-        || refusal instanceof Refusal.StateTooLarge
-        || refusal instanceof Refusal.ExceedsIndex) return 413;
-    return 503;
+    return switch (refusal) {
+      case Refusal.QuorumExceedsReplicas _ -> 400;
+      case Refusal.TooManySiblings _, Refusal.WrongDataType _ -> 409;
+      case Refusal.ContextOutdated _ -> 412;
+      case Refusal.ObjectTooLarge _, Refusal.StateTooLarge _, Refusal.ExceedsIndex _ -> 413;
+      default -> 503;
+    };
   }
 }

@@ -72,17 +72,19 @@ public record RedisKind(String name, boolean hasRefusals) implements ChangeKind 
 
   /** Each reply begins with its type in RESP3, if it has its own. */
   private static void write(Reply reply, ByteWriter out) {
-    if (reply instanceof Reply.Status it) out.writeByte('+').writeText(it.text());
-    else if (reply instanceof Reply.Failure it) out.writeByte('-').writeText(it.text());
-    else if (reply instanceof Reply.Int it) out.writeByte(':').writeVarLong(it.value());
-    else if (reply instanceof Reply.Bulk it) out.writeByte('$').writeBlob(it.bytes());
-    else if (reply instanceof Reply.Verbatim it) out.writeByte('=').writeBlob(it.bytes());
-    else if (reply instanceof Reply.Array it) writeAll(it.elements(), out.writeByte('*'));
-    else if (reply instanceof Reply.Pairs it) writeAll(it.elements(), out.writeByte('%'));
-    else if (reply instanceof Reply.Members it) writeAll(it.elements(), out.writeByte('~'));
-    else if (reply instanceof Reply.Real it) out.writeByte(',').writeBlob(it.bytes());
-    else if (reply instanceof Reply.Scored it) writeAll(it.elements(), out.writeByte('z'));
-    else out.writeByte('_');
+    switch (reply) {
+      case Reply.Status it -> out.writeByte('+').writeText(it.text());
+      case Reply.Failure it -> out.writeByte('-').writeText(it.text());
+      case Reply.Int it -> out.writeByte(':').writeVarLong(it.value());
+      case Reply.Bulk it -> out.writeByte('$').writeBlob(it.bytes());
+      case Reply.Verbatim it -> out.writeByte('=').writeBlob(it.bytes());
+      case Reply.Array it -> writeAll(it.elements(), out.writeByte('*'));
+      case Reply.Pairs it -> writeAll(it.elements(), out.writeByte('%'));
+      case Reply.Members it -> writeAll(it.elements(), out.writeByte('~'));
+      case Reply.Real it -> out.writeByte(',').writeBlob(it.bytes());
+      case Reply.Scored it -> writeAll(it.elements(), out.writeByte('z'));
+      case Reply.Nil _ -> out.writeByte('_');
+    }
   }
 
   private static Reply read(ByteReader in) {

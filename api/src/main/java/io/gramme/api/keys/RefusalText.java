@@ -47,55 +47,49 @@ public record RefusalText(Refusal refusal) {
 
   /** The sentence for any other request. */
   public String sentence() {
-    if (refusal instanceof Refusal.Unsatisfied unsatisfied) return unsatisfied(unsatisfied);
-    if (refusal instanceof Refusal.TokenUnsatisfied token) return tokenUnsatisfied(token.silent());
-    if (refusal instanceof Refusal.TimedOut) return "request timed out";
-    if (refusal instanceof Refusal.Overloaded overloaded)
-      return "overloaded: " + overloaded.what() + "; try again";
-    if (refusal instanceof Refusal.DiskError error) return diskError(error.kind());
-    if (refusal instanceof Refusal.NotReady notReady)
-      return "not ready: " + notReady.why() + "; try again";
-    if (refusal instanceof Refusal.NoMajority none)
-      return "not ready: no majority of the key's replicas votes (" + none.why() + "); try again";
-    if (refusal instanceof Refusal.RingChanged)
-      return "the ring has moved on since the request was planned; try again";
-    if (refusal instanceof Refusal.OutcomeUnknown || refusal instanceof Refusal.FailedOnDisk)
-      return mayBeApplied("update");
-    if (refusal instanceof Refusal.WrongTime)
-      return "not ready: the time in X-Gramme-Write is too early, or far from the ring's; use the"
-          + " time of the response header X-Gramme-Write-Time";
-    return ofInvalidRequest();
-  }
-
-  /** The sentence for a request that the client must change. */
-  private String ofInvalidRequest() {
-    if (refusal instanceof Refusal.QuorumExceedsReplicas exceeds)
-      return quorumExceeds("w/dw/pw/node_confirms values", exceeds.replicas());
-    if (refusal instanceof Refusal.TooManySiblings siblings)
-      return "the key has "
-          + siblings.limit()
-          + " siblings, and one more is too many; read them, merge them, and write the result"
-          + " back with the X-Riak-Vclock of the read";
-    if (refusal instanceof Refusal.ObjectTooLarge tooLarge)
-      return "all siblings of a key together have at most "
-          + tooLarge.limitBytes()
-          + " bytes, and 384 KiB more with their metadata; read them, merge them, and write the"
-          + " result with its X-Riak-Vclock";
-    if (refusal instanceof Refusal.ExceedsIndex it) return it.sentence();
-    if (refusal instanceof Refusal.WrongDataType)
-      return "the key contains another datatype, or a value, that its bucket type does not have;"
-          + " to put a value under the key of an old counter, or the reverse, delete the key first";
-    if (refusal instanceof Refusal.StateTooLarge tooLarge)
-      return "the key would have more than "
-          + tooLarge.limitBytes()
-          + " bytes (gramme.limits.state-bytes); divide it among several keys";
-    if (refusal instanceof Refusal.ContextOutdated)
-      return "the context is older than a delete of the key or than an update of a counter that"
-          + " the request removes, or no replica that responds has its versions, or its time or"
-          + " that of the write is too far ahead; nothing was changed; read the key again, and send the"
-          + " context of that read, or correct the clock of the client";
-    if (refusal.isFailedCondition()) return "the condition does not hold; nothing was changed";
-    throw new IllegalStateException("no sentence exists for this refusal: " + refusal);
+    return switch (refusal) {
+      case Refusal.Unsatisfied unsatisfied -> unsatisfied(unsatisfied);
+      case Refusal.TokenUnsatisfied token -> tokenUnsatisfied(token.silent());
+      case Refusal.TimedOut _ -> "request timed out";
+      case Refusal.Overloaded overloaded -> "overloaded: " + overloaded.what() + "; try again";
+      case Refusal.DiskError error -> diskError(error.kind());
+      case Refusal.NotReady notReady -> "not ready: " + notReady.why() + "; try again";
+      case Refusal.NoMajority none ->
+          "not ready: no majority of the key's replicas votes (" + none.why() + "); try again";
+      case Refusal.RingChanged _ ->
+          "the ring has moved on since the request was planned; try again";
+      case Refusal.OutcomeUnknown _, Refusal.FailedOnDisk _ -> mayBeApplied("update");
+      case Refusal.WrongTime _ ->
+          "not ready: the time in X-Gramme-Write is too early, or far from the ring's; use the"
+              + " time of the response header X-Gramme-Write-Time";
+      case Refusal.QuorumExceedsReplicas exceeds ->
+          quorumExceeds("w/dw/pw/node_confirms values", exceeds.replicas());
+      case Refusal.TooManySiblings siblings ->
+          "the key has "
+              + siblings.limit()
+              + " siblings, and one more is too many; read them, merge them, and write the result"
+              + " back with the X-Riak-Vclock of the read";
+      case Refusal.ObjectTooLarge tooLarge ->
+          "all siblings of a key together have at most "
+              + tooLarge.limitBytes()
+              + " bytes, and 384 KiB more with their metadata; read them, merge them, and write the"
+              + " result with its X-Riak-Vclock";
+      case Refusal.ExceedsIndex it -> it.sentence();
+      case Refusal.WrongDataType _ ->
+          "the key contains another datatype, or a value, that its bucket type does not have;"
+              + " to put a value under the key of an old counter, or the reverse, delete the key first";
+      case Refusal.StateTooLarge tooLarge ->
+          "the key would have more than "
+              + tooLarge.limitBytes()
+              + " bytes (gramme.limits.state-bytes); divide it among several keys";
+      case Refusal.ContextOutdated _ ->
+          "the context is older than a delete of the key or than an update of a counter that"
+              + " the request removes, or no replica that responds has its versions, or its time or"
+              + " that of the write is too far ahead; nothing was changed; read the key again, and send the"
+              + " context of that read, or correct the clock of the client";
+      case Refusal.ConditionFailed _, Refusal.CheckFailed _ ->
+          "the condition does not hold; nothing was changed";
+    };
   }
 
   /**

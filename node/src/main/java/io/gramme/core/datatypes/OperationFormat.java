@@ -59,26 +59,26 @@ public final class OperationFormat {
   }
 
   private static void write(Operation operation, ByteWriter out) {
-    if (operation instanceof Increment it) {
-      out.writeByte(INCREMENT).writeLong(it.amount());
-    } else if (operation instanceof UpdateSet it) {
-      out.writeByte(UPDATE_SET);
-      writeBlobs(it.added(), out);
-      writeBlobs(it.removed(), out);
-    } else if (operation instanceof Assign it) {
-      out.writeByte(ASSIGN).writeBlob(it.text());
-    } else if (operation instanceof SetFlag it) {
-      out.writeByte(SET_FLAG).writeBoolean(it.isEnabled());
-    } else if (operation instanceof AddToSketch it) {
-      out.writeByte(ADD_TO_SKETCH).writeByte(it.precision());
-      writeBlobs(it.elements(), out);
-    } else if (operation instanceof UpdateMap it) {
-      out.writeByte(UPDATE_MAP).writeVarLong(it.updated().size());
-      it.updated().forEach((field, nested) -> write(nested, out.writeBlob(field.text())));
-      out.writeVarLong(it.removed().size());
-      it.removed().forEach(field -> out.writeBlob(field.text()));
-    } else {
-      out.writeByte(DELETE);
+    switch (operation) {
+      case Increment it -> out.writeByte(INCREMENT).writeLong(it.amount());
+      case UpdateSet it -> {
+        out.writeByte(UPDATE_SET);
+        writeBlobs(it.added(), out);
+        writeBlobs(it.removed(), out);
+      }
+      case Assign it -> out.writeByte(ASSIGN).writeBlob(it.text());
+      case SetFlag it -> out.writeByte(SET_FLAG).writeBoolean(it.isEnabled());
+      case AddToSketch it -> {
+        out.writeByte(ADD_TO_SKETCH).writeByte(it.precision());
+        writeBlobs(it.elements(), out);
+      }
+      case UpdateMap it -> {
+        out.writeByte(UPDATE_MAP).writeVarLong(it.updated().size());
+        it.updated().forEach((field, nested) -> write(nested, out.writeBlob(field.text())));
+        out.writeVarLong(it.removed().size());
+        it.removed().forEach(field -> out.writeBlob(field.text()));
+      }
+      case Operation.Delete _ -> out.writeByte(DELETE);
     }
   }
 
