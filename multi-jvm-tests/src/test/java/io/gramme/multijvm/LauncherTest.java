@@ -183,6 +183,7 @@ final class LauncherTest {
                     + java
                     + "' -Xmx256m -XX:TieredStopAtLevel=1"
                     + " -Djava.util.concurrent.ForkJoinPool.common.parallelism=4"
+                    + " --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED"
                     + " -Dconfig.file=conf/application.conf"
                     + " -Dlogback.configurationFile=conf/logback.xml"
                     + " -cp 'lib/*' io.gramme.process.NodeProgram")
