@@ -66,8 +66,9 @@
 
     <google-java-format.version>2.0.0</google-java-format.version>
 
-    <!-- On two cores, the callbacks of futures would otherwise share too few threads. -->
-    <jvm.args>-Djava.util.concurrent.ForkJoinPool.common.parallelism=4</jvm.args>
+    <!-- On two cores, the callbacks of futures would otherwise share too few threads. Pekko and the storage engines need
+         the other options. -->
+    <jvm.args>-Djava.util.concurrent.ForkJoinPool.common.parallelism=4 --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</jvm.args>
     <!-- Most test code runs too briefly for the optimizing compiler, which would use half of the CPU time. The Netty
          of Riak's client needs the two open packages. -->
     <test.jvm.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --add-exports java.base/sun.security.tools.keytool=ALL-UNNAMED --add-opens java.base/java.nio=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED</test.jvm.args>

@@ -48,7 +48,7 @@ run_ycsb() {
   shift 3
   for property in workload=site.ycsb.workloads.CoreWorkload dataintegrity=true "recordcount=$records" \
     status.interval=1 "$@"; do options+=(-p "$property"); done
-  "$JAVA" -Xmx512m "${JVM_FLAGS[0]}" "${INLINING[@]}" -cp "$TEST_CLASSPATH" site.ycsb.Client -db "io.gramme.ycsb.$binding" \
+  "$JAVA" -Xmx512m "${JVM_FLAGS[0]}" "${NATIVE_ACCESS[@]}" "${INLINING[@]}" -cp "$TEST_CLASSPATH" site.ycsb.Client -db "io.gramme.ycsb.$binding" \
     "$phase" -s -threads "$threads" "${options[@]}" 2>"$log"
 }
 

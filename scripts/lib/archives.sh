@@ -122,7 +122,7 @@ make_archives_in_background() {
 
 # The command line runs for less than a second, so a fast start matters more than fast code. -Xlog:disable hides the JVM's
 # warning about an outdated class archive, which it ignores.
-CLI_FLAGS=(-Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xshare:auto -Xlog:disable)
+CLI_FLAGS=(-Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xshare:auto -Xlog:disable "${NATIVE_ACCESS[@]}")
 
 # Prints the path of the class archive for the command line.
 command_archive() { say "$DIST/cli-$JAVA_RELEASE.jsa"; }

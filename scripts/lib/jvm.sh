@@ -27,12 +27,13 @@ find_java() {
   [ "${JAVA_VERSION:-0}" -ge 25 ] || die "$JAVA is Java ${quoted:-unknown}. Gramme needs 25 or newer: install it or set JAVA_HOME." 2
 }
 
+# Pekko and the storage engines call methods about which the JVM otherwise prints warnings.
+NATIVE_ACCESS=(--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED)
+
 # Sets JVM_FLAGS to the options of every JVM that runs code of a node.
 common_flags() {
   # With two cores or fewer, the callbacks of futures would otherwise share too few threads.
-  JVM_FLAGS=(-Djava.util.concurrent.ForkJoinPool.common.parallelism=4)
-  # Pekko and LevelDB call methods about which the JVM prints warnings.
-  JVM_FLAGS+=(--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED)
+  JVM_FLAGS=(-Djava.util.concurrent.ForkJoinPool.common.parallelism=4 "${NATIVE_ACCESS[@]}")
   # The archive would otherwise contain machine code that another processor may not run (JDK-8388703).
   JVM_FLAGS+=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching)
 }
