@@ -69,6 +69,8 @@ record ManualInstallTest(DocumentationRun run) {
     return runOption(node)
         + (runOption(node) + "/data --http ").replace("--run", "--data")
         + run.shell().http(node)
+        + " -Dgramme.node.id=n"
+        + node
         + " -Dgramme.artery.host=127.0.0.1 -Dgramme.artery.base-port="
         + shell.ports().artery(node);
   }
