@@ -63,13 +63,14 @@ public class Shop {
 
   @GetMapping("/cache/delete")
   String delete(String key) {
-    prices.evict(key);
+    // Unlike evict and clear, these methods return only after their effect.
+    prices.evictIfPresent(key);
     return "ok";
   }
 
   @GetMapping("/cache/clear")
   String clear() {
-    prices.clear();
+    prices.invalidate();
     return "ok";
   }
 
