@@ -54,7 +54,7 @@ async function beginning(response) {
   const chunks = [];
   let isWhole = !reader;
   try {
-    for (let size = 0; reader && !isWhole && size <= MAX_BYTES; ) {
+    for (let size = 0; reader && !isWhole && size <= MAX_BYTES;) {
       const { done, value } = await reader.read();
       isWhole = done;
       if (value) chunks.push(value);

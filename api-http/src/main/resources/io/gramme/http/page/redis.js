@@ -58,7 +58,7 @@ function scoredLines(entries) {
 function partsOf(bytes) {
   if (bytes[0] !== FORMAT) return undefined;
   const parts = [];
-  for (let at = 1; at < bytes.length; ) {
+  for (let at = 1; at < bytes.length;) {
     let length = 0;
     for (let shift = 0, isLast = false; !isLast; shift += 7) {
       if (shift === MAX_LENGTH_BITS || at === bytes.length) return undefined;
