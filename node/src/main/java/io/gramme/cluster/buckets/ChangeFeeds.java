@@ -84,8 +84,12 @@ public final class ChangeFeeds {
     if (now.equals(before)) return this;
     return new ChangeFeeds(
         settings.with(scope, now),
-        turnedOn + Boolean.compare(now.state() == State.ON, before.state() == State.ON),
-        tagged + Boolean.compare(now.tag() != 0, before.tag() != 0));
+        turnedOn + count(now.state() == State.ON) - count(before.state() == State.ON),
+        tagged + count(now.tag() != 0) - count(before.tag() != 0));
+  }
+
+  private static int count(boolean holds) {
+    return holds ? 1 : 0;
   }
 
   /** Whether the id of a running feed depends on the entry of a scope. */
