@@ -33,6 +33,7 @@ public final class Attempt implements DerivedWrites {
   private final World world;
   private Siblings read = Siblings.NONE;
   private long readMillis;
+  private boolean hasRead;
 
   private Optional<DataType> type = Optional.empty();
   private UnaryOperator<DataTypeUpdate> beforeUpdate = UnaryOperator.identity();
@@ -60,6 +61,11 @@ public final class Attempt implements DerivedWrites {
     return read;
   }
 
+  /** Whether a read has reached its quorum. */
+  public boolean hasRead() {
+    return hasRead;
+  }
+
   /** The node's time at the end of its last read. */
   public long readMillis() {
     return readMillis;
@@ -75,6 +81,7 @@ public final class Attempt implements DerivedWrites {
     return this.<ReadOutcome>ask(callback -> store.get(key, options, callback))
         .thenApply(outcome -> {
           if (outcome instanceof ReadOutcome.Found found) read = found.siblings();
+          hasRead |= !(outcome instanceof ReadOutcome.Refused);
           readMillis = nowMillis();
           return outcome;
         });

@@ -130,10 +130,13 @@ class ClusterSimulationTest {
     assertThat(world.runUntilHealed().violation()).isEmpty();
   }
 
-  /** A quorum above {@code n_val}, a reaped delete, and a text that only a hint has kept. */
+  /**
+   * A quorum above {@code n_val}, a reaped delete, a text that only a hint has kept, and a remove
+   * whose first attempt has missed the add.
+   */
   @ParameterizedTest
   @Tag("cluster")
-  @ValueSource(longs = {70187, 70781, 72764})
+  @ValueSource(longs = {70187, 70781, 72764, 81599})
   void acceptsRareHistories(long seed) {
     assertThat(HISTORIES.run(seed, PlantedFault.NONE).violation()).isEmpty();
   }

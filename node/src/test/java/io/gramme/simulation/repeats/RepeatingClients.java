@@ -34,6 +34,7 @@ import io.gramme.simulation.RandomSource;
 import io.gramme.simulation.World;
 import io.gramme.storage.records.StoredCopy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -151,6 +152,9 @@ public final class RepeatingClients implements Clients {
     private final Siblings created;
     private final WriteIdentity identity = random.chance(500) ? identity() : WriteIdentity.NONE;
 
+    /** Those that can have had the operation's effect. With an identity, only one of them has. */
+    private final List<Attempt> attempts = new ArrayList<>();
+
     Repeats(Key key, Kind kind, Siblings created) {
       this.key = key;
       this.kind = kind;
@@ -177,6 +181,8 @@ public final class RepeatingClients implements Clients {
 
     /** Returns the effect that the response promises; empty if it promises none. */
     private CompletionStage<Optional<Predicate<Siblings>>> run(Attempt attempt, Duration timeout) {
+      if (identity.equals(WriteIdentity.NONE)) attempts.clear();
+      attempts.add(attempt);
       ReadOptions reading = ReadOptions.defaults(timeout);
       WriteOptions writing = WriteOptions.defaults(timeout).with(identity);
       var remove = new Operation.UpdateSet(new TreeSet<>(), new TreeSet<>(List.of(TEA)));
@@ -197,7 +203,7 @@ public final class RepeatingClients implements Clients {
     /** An effect must hold against a replica that has missed it. */
     private void onDone(Attempt attempt, Predicate<Siblings> effect) {
       // Guarantees permits a stale read, and an operation concerns only what it has read.
-      boolean hasMissedAdd = kind == Kind.REMOVE && !attempt.read().seen().covers(created.seen());
+      boolean hasMissedAdd = kind == Kind.REMOVE && attempts.stream().anyMatch(this::hasMissedAdd);
       if (attempt.read().isEmpty() || hasMissedAdd) return;
       Reconciliation rule =
           key.bucket().equals(SESSIONS)
@@ -210,6 +216,10 @@ public final class RepeatingClients implements Clients {
           .checkDone(
               "the " + kind.name().toLowerCase(Locale.ROOT),
               copy -> effect.test(rule.merge(created, copy)));
+    }
+
+    private boolean hasMissedAdd(Attempt attempt) {
+      return attempt.hasRead() && !attempt.read().seen().covers(created.seen());
     }
   }
 
