@@ -38,7 +38,7 @@ record ManualInstallTest(DocumentationRun run) {
     Waiting.that("all nodes respond and form one ring")
         .until(() -> run.type(found.get(0)).isDoneOrSays(already));
     assertThat(run.type(found.get(0)).text()).contains(already);
-    assertThat(run.typed("scripts/gramme members" + runOption(0)).text())
+    assertThat(run.typed("scripts/gramme members --node " + run.shell().http(0)).text())
         .contains(run.shell().http(0), run.shell().http(1), run.shell().http(2));
     Waiting.that("all nodes are ready")
         .untilAsserted(() ->
