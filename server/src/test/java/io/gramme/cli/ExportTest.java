@@ -68,12 +68,24 @@ class ExportTest {
     assertThat(run.exit()).as("%s", run).isZero();
   }
 
+  /** It compares whole rings, so it shares none with the other tests. */
   @Test
   void exportOfImportedExportIsEqual() throws Exception {
+    LocalRing original = LocalRing.create(directory.resolve("original"), 1, 8);
+    LocalRing copy = LocalRing.create(directory.resolve("copy"), 1, 8);
+    try {
+      assertEqualAfterImport(original, copy);
+    } finally {
+      original.stop();
+      copy.stop();
+    }
+  }
+
+  private static void assertEqualAfterImport(LocalRing source, LocalRing target) throws Exception {
     RandomContents contents = new RandomContents(new Random(1));
     contents.configure(source);
     contents.write(source, 250);
-    writeRareForms();
+    writeRareForms(source);
     long keys = RandomContents.keysIn(contents.read(source));
     Path first = directory.resolve("first.jsonl");
     Path second = directory.resolve("second.jsonl");
@@ -144,7 +156,7 @@ class ExportTest {
     }
   }
 
-  private static void writeRareForms() throws Exception {
+  private static void writeRareForms(LocalRing source) throws Exception {
     source.change(
         ObjectRequest.of("PUT", HEADERS)
             .with("X-Riak-Index-n_int", "007,8")
