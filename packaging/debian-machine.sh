@@ -6,7 +6,8 @@ root='' nspawn='' init='' groups=()
 # Installs Debian, and sets root to its directory: create_machine DIRECTORY SUITE
 create_machine() {
   root=$1/root
-  create_debian "$root" "$2" adduser,curl,debconf,systemd,procps
+  # The package of the latest release depends on Debian's default Java, so an upgraded host has both.
+  create_debian "$root" "$2" adduser,curl,debconf,default-jre-headless,systemd,procps
 }
 
 # Without systemd on this machine, no other program creates the control groups of the container.
