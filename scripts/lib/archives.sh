@@ -49,7 +49,7 @@ make_archive() {
   "$@" "$JAVA" "${JVM_FLAGS[@]}" -Xmx512m -XX:+UseG1GC "-XX:AOTCacheOutput=$unfinished" \
     -Xlog:disable "-Dlogback.configurationFile=$ROOT/conf/logback.xml" \
     -Dgramme.log.to=file "-Dgramme.log.dir=$folder" "-Djava.io.tmpdir=$folder" \
-    -cp "$DIST/lib/*" "$TRAINING_CLASS" "$folder" 10000 </dev/null >"$folder/out.log" 2>&1 || code=$?
+    -cp "$DIST/lib/*" "$TRAINING_CLASS" "$folder" </dev/null >"$folder/out.log" 2>&1 || code=$?
   if [ "$code" -ne 0 ]; then
     complain "The class archive was not created, so nodes start more slowly. The end of the log:"
     tail -n 12 "$folder/gramme.log" "$folder/out.log" 2>/dev/null | sed 's/^/  /' >&2

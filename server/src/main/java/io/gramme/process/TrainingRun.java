@@ -59,30 +59,29 @@ public final class TrainingRun {
   private static final String VALUE = "{\"value\":\"" + "v".repeat(1_000) + "\"}";
   private static final int KEYS = 1_000;
 
+  /** The archive stores the profiles of the code that these requests run. */
+  private static final int REQUESTS = 10_000;
+
   private final Path folder;
-  private final int requests;
   private final TrainingPorts ports;
   private final HttpClient client = HttpClient.newHttpClient();
   private final List<Node> nodes = new ArrayList<>();
 
-  private TrainingRun(Path folder, int requests, TrainingPorts ports) {
+  private TrainingRun(Path folder, TrainingPorts ports) {
     this.folder = folder;
-    this.requests = requests;
     this.ports = ports;
   }
 
   /**
    * Runs the nodes. The exit code is 1 if that failed, because the archive would then lack classes.
    *
-   * @param arguments the folder for the data of the nodes, which is not deleted, and the number of
-   *     additional requests, for JVMs that also store profiles of the code
+   * @param arguments the folder for the data of the nodes, which is not deleted
    */
   public static void main(String[] arguments) {
     int exitCode = 1;
     try (HttpPeerProbe probe = new HttpPeerProbe(PROBE_TIMEOUT, Map.of(), Optional.empty())) {
       Path folder = Path.of(arguments[0]);
-      int requests = Integer.parseInt(arguments[1]);
-      new TrainingRun(folder, requests, TrainingPorts.free(NODES)).run(probe);
+      new TrainingRun(folder, TrainingPorts.free(NODES)).run(probe);
       exitCode = 0;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -170,7 +169,7 @@ public final class TrainingRun {
       send(number, "PUT", KEY, "{}");
       for (String path : PATHS) send(number, "GET", path, "");
     }
-    for (int i = 0; i < requests; i += 2) {
+    for (int i = 0; i < REQUESTS; i += 2) {
       String key = "/buckets/training/keys/" + i % KEYS;
       send(i / 2 % NODES, "PUT", key, VALUE);
       send(i / 2 % NODES, "GET", key, "");
@@ -181,7 +180,7 @@ public final class TrainingRun {
   private void sendFrames() throws IOException {
     try (TrainingFrames frames = new TrainingFrames(ports.protobuf(0), REQUEST_TIMEOUT)) {
       frames.sendFirstRequests();
-      for (int i = 0; i < requests; i += 2) frames.writeAndRead(Integer.toString(i % KEYS), VALUE);
+      for (int i = 0; i < REQUESTS; i += 2) frames.writeAndRead(Integer.toString(i % KEYS), VALUE);
     }
   }
 
