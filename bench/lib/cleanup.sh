@@ -87,7 +87,8 @@ lifetime_run() {
   write_keys staying-keys --set keys=1 --set length=2s
   write_keys "${names[0]}" --set keys=1 --set length=2s
   staying=$(metric_sum vnode_writes_total)
-  write_keys "${names[0]}" --stored --set length=15s
+  # At the scenario's own rate, the nodes would compile their code during the measurement.
+  write_keys "${names[0]}" --stored --set rate=0 --set length=100s
   await_reaping "$staying"
   {
     cpu_totals

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Measures a consistent type beside three members of etcd, for scripts/compare. Source node.sh, cluster.sh and ycsb.sh first.
+# Runs members of etcd, for scripts/compare. Source node.sh, cluster.sh and ycsb.sh first.
 
 ETCD_VERSION=3.4.16
 # The usual ports can belong to an etcd with real data.
@@ -60,26 +60,4 @@ create_consistent_type() {
     [ "$SECONDS" -lt "$until" ] || die "The consistent type was not created."
     sleep 1
   done
-}
-
-# Linearizable reads and writes of both stores in turns. The table goes to the file $BESIDE_ETCD.
-measure_etcd() {
-  # shellcheck disable=SC2034 # The functions of scripts/compare read them.
-  local rival=etcd names=(get put)
-  launcher_flags
-  require_test_classpath ycsb client
-  install_etcd "$DIR/etcd"
-  start_this_store 3
-  # shellcheck disable=SC2154 # start_this_store sets it.
-  create_consistent_type "${runs[0]}"
-  load ConsistentBinding
-  start_etcd_members
-  use etcd
-  load EtcdBinding
-  run_turns >"$BESIDE_ETCD"
-  # shellcheck disable=SC2034 # It is the exit status of scripts/compare.
-  print_table get=2 put=1.2 >>"$BESIDE_ETCD" || status=1
-  say >>"$BESIDE_ETCD"
-  rm "$DIR/results"
-  end_clusters
 }

@@ -5,7 +5,7 @@
 # Runs YCSB through the phases. The fifth process is ill, and the client uses the others. The command runs before each
 # illness: through_phases NAME STORE BINDING COMMAND
 through_phases() {
-  local pid pids client
+  local pids client
   mapfile -t pids <"$DIR/pids-$2"
   begin_run "$DIR/ill/$1"
   finished+=("$RUN")
@@ -34,8 +34,6 @@ through_phases() {
   phase end
   wait "$client" || die "YCSB failed; see $RUN/log"
   end_clusters
-  # The next run needs their ports.
-  for pid in "${pids[@]}"; do timeout 10 tail --pid="$pid" -f /dev/null || true; done
 }
 
 # Makes a member of etcd the leader: lead_etcd ADDRESS

@@ -34,7 +34,7 @@ ill_run() {
   require_running_nodes
   ill=${targets[4]#*@} healthy=("${targets[@]:0:4}")
   # At the scenario's own rate, the nodes would interpret and compile their code during all phases.
-  start_logged_load "$RUN/warm-up" "${targets[@]/#/--node=}" --set rate=0 --set connections=5 --set length=30s "${names[@]}"
+  start_logged_load "$RUN/warm-up" "${targets[@]/#/--node=}" --set rate=0 --set connections=5 --set length=150s "${names[@]}"
   wait "${loads[@]}"
   loads=()
   start_logged_load "$RUN" "${healthy[@]/#/--node=}" --stored ${options[@]+"${options[@]}"} "${names[@]}"

@@ -1,6 +1,11 @@
 # shellcheck shell=bash
 # The measuring program and its load generator. Source node.sh first, and for the load generator also cluster.sh.
 
+# The nodes of a measurement have the heap that the launcher gives a node with 4 GiB. In the small one of a development
+# cluster, the collector would run all the time. The feature of faults costs time on every message.
+# shellcheck disable=SC2034 # The scripts that start nodes read it.
+MEASURED_OPTIONS=${GRAMME_JVM_OPTIONS:--Xms256m -Xmx1g -Dgramme.dev.faults=off}
+
 # Sets BENCH_CLASSPATH. The program is no part of the distribution, but uses its libraries.
 require_measuring_program() {
   require_distribution

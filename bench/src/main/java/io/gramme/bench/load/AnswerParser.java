@@ -3,6 +3,7 @@ package io.gramme.bench.load;
 import io.gramme.bench.load.Conversation.Progress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * Parses HTTP/1.1 responses of a connection with one request at a time, in pieces of any size. It
@@ -14,6 +15,7 @@ final class AnswerParser {
   private static final byte[] LENGTH = bytes("content-length:");
   private static final byte[] CODING = bytes("transfer-encoding:");
   private static final byte[] CLOSE = bytes("connection: close");
+  private static final byte[] TAG = bytes("etag:");
   private static final byte[] VERSION = bytes("http/1.1 ");
   private static final byte[] NOTHING = {};
   private static final int MAX_HEAD_BYTES = 1 << 20;
@@ -26,6 +28,7 @@ final class AnswerParser {
   private long length;
   private long missing;
   private boolean closes;
+  private byte[] tag = NOTHING;
   private byte[] sought = NOTHING;
   private int matched;
   private int occurrences;
@@ -63,6 +66,11 @@ final class AnswerParser {
     return length;
   }
 
+  /** The last {@code ETag} of this connection, with the space before it. */
+  byte[] tag() {
+    return tag;
+  }
+
   /** Whether the server closes the connection after this answer. */
   boolean closes() {
     return closes;
@@ -74,7 +82,7 @@ final class AnswerParser {
       if (!piece.hasRemaining()) return Progress.MORE;
       byte one = piece.get();
       if (one != '\n') {
-        if (lineLength < line.length) line[lineLength] = lowerCase(one);
+        if (lineLength < line.length) line[lineLength] = one;
         lineLength++;
         if (++headLength > MAX_HEAD_BYTES) return Progress.MALFORMED;
       } else if (!endLine()) {
@@ -109,6 +117,7 @@ final class AnswerParser {
     }
     if (startsWith(LENGTH, end)) return lengthOf(end);
     if (startsWith(CLOSE, end)) closes = true;
+    if (startsWith(TAG, end)) tag = Arrays.copyOfRange(line, TAG.length, end);
     return !startsWith(CODING, end);
   }
 
@@ -139,7 +148,7 @@ final class AnswerParser {
   private boolean startsWith(byte[] words, int end) {
     if (end < words.length) return false;
     for (int i = 0; i < words.length; i++) {
-      if (line[i] != words[i]) return false;
+      if (lowerCase(line[i]) != words[i]) return false;
     }
     return true;
   }

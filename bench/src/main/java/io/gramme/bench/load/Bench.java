@@ -116,7 +116,9 @@ public final class Bench extends ScenarioCommand {
 
     private Measurement measure(Scenario scenario) throws IOException, InterruptedException {
       prepare(scenario);
-      return new LoadRun(targets, scenario, REQUEST_TIMEOUT, () -> false).measure();
+      Measurement load = new LoadRun(targets, scenario, REQUEST_TIMEOUT, () -> false).measure();
+      LoadedNode.awaitQuiet(targets);
+      return load;
     }
 
     /** The background ends with the scenario. The CPU time in each result is that of both. */

@@ -70,8 +70,10 @@ public final class Beside extends ScenarioCommand {
     Turn measure(Scenario common) throws IOException, InterruptedException {
       Scenario scenario = scenarios.named(common.name()).get(0);
       preparation.prepare(scenario);
+      Measurement load = new LoadRun(nodes, scenario, REQUEST_TIMEOUT, () -> false).measure();
+      LoadedNode.awaitQuiet(nodes);
       return new Turn(
-          new LoadRun(nodes, scenario, REQUEST_TIMEOUT, () -> false).measure(),
+          load,
           nodes.stream().mapToLong(each -> ProcessFigures.of(each.pid()).anonymousBytes()).sum());
     }
   }

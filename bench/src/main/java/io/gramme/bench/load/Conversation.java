@@ -9,7 +9,8 @@ sealed interface Conversation
         RecordConversation,
         FrameConversation,
         RedisConversation,
-        CqlConversation {
+        CqlConversation,
+        EtcdConversation {
 
   /** The state of a response after a piece. */
   enum Progress {

@@ -77,6 +77,7 @@ final class EventLoop implements AutoCloseable {
             case PB -> new FrameConversation(scenario, bodies);
             case REDIS, REDIS_SERVER -> new RedisConversation(scenario, bodies);
             case CASSANDRA -> new CqlConversation(scenario, bodies, node.access().isPresent());
+            case ETCD -> new EtcdConversation(scenario, bodies);
           };
       var connection =
           new Connection(node, addresses.get(i % nodes.size()), selector, conversation);

@@ -7,6 +7,8 @@ import java.util.Optional;
 /** The requests of a scenario over HTTP. */
 final class HttpConversation implements Conversation {
 
+  private static final int CHANGED = 412;
+
   private final Scenario scenario;
   private final Bodies bodies;
   private final RequestWriter writer;
@@ -15,6 +17,10 @@ final class HttpConversation implements Conversation {
   private final ByteBuffer[] parts = {head, Bodies.NONE};
   private final AnswerParser parser = new AnswerParser();
   private Request.Kind kind = Request.Kind.READ;
+  private boolean isUpdate;
+
+  /** Whether the next step of an update is its write. */
+  private boolean hasRead;
 
   HttpConversation(Scenario scenario, Bodies bodies, Optional<SecureAccess> access) {
     this.scenario = scenario;
@@ -26,11 +32,18 @@ final class HttpConversation implements Conversation {
   }
 
   @Override
+  public void onOpened() {
+    hasRead = false;
+  }
+
+  @Override
   public ByteBuffer[] begin(Request request) {
-    kind = request.kind();
+    isUpdate = scenario.write() == WriteForm.UPDATE && !request.kind().reads();
+    kind = isUpdate && !hasRead ? Request.Kind.READ : request.kind();
     parser.next();
     if (kind == Request.Kind.QUERY) parser.count("\"");
-    writer.write(request, head.clear());
+    if (hasRead) writer.writeIfMatch(request, parser.tag(), head.clear());
+    else writer.write(isUpdate ? new Request(kind, request.key()) : request, head.clear());
     head.flip();
     parts[1] = kind.reads() ? Bodies.NONE : bodies.next();
     return parts;
@@ -38,7 +51,10 @@ final class HttpConversation implements Conversation {
 
   @Override
   public Progress read(ByteBuffer piece) {
-    return parser.read(piece);
+    Progress progress = parser.read(piece);
+    if (!isUpdate || progress != Progress.WHOLE) return progress;
+    hasRead = !hasRead && error().isEmpty();
+    return hasRead || parser.status() == CHANGED ? Progress.AGAIN : progress;
   }
 
   @Override

@@ -29,6 +29,12 @@ record LoadedNode(Node node, long pid, Optional<SecureAccess> access) {
   private static final int CONNECT_MILLIS = 5_000;
   private static final int READ_MILLIS = 30_000;
 
+  /** A quiet node uses at most a tenth of a core. The wait for that ends after 30 s. */
+  private static final long QUIET_MICROS = 40_000;
+
+  private static final long CHECK_MILLIS = 400;
+  private static final int MAX_CHECKS = 75;
+
   /**
    * Parses {@code host:port} or {@code host:port@pid}, for a node without https.
    *
@@ -50,6 +56,20 @@ record LoadedNode(Node node, long pid, Optional<SecureAccess> access) {
   /** The CPU time of the processes of some nodes so far. */
   static long cpuMicros(List<LoadedNode> nodes) {
     return nodes.stream().mapToLong(node -> ProcessFigures.of(node.pid()).cpuMicros()).sum();
+  }
+
+  /**
+   * Waits until some nodes have ended what a load has left, such as compactions and compilations.
+   * On one machine, that work would slow the next measurement. Nodes without a pid count as quiet.
+   */
+  static void awaitQuiet(List<LoadedNode> nodes) throws InterruptedException {
+    long before = cpuMicros(nodes);
+    for (int check = 0; check < MAX_CHECKS && before > 0; check++) {
+      Thread.sleep(CHECK_MILLIS);
+      long now = cpuMicros(nodes);
+      if (now - before <= QUIET_MICROS * nodes.size()) return;
+      before = now;
+    }
   }
 
   /** The same node, with https and a user. */

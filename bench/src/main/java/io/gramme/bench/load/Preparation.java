@@ -54,8 +54,7 @@ final class Preparation {
     if (missing(scenario) == 0) return;
     int from = scenario.keys() - missing(scenario);
     if (scenario.protocol() == Protocol.CASSANDRA) Cql.createTable(targets.get(0), scenario);
-    if (scenario.type().isPresent() && scenario.protocol() != Protocol.REDIS_SERVER)
-      createType(scenario);
+    if (scenario.type().isPresent() && !scenario.protocol().isOfOtherStore()) createType(scenario);
     if (from == 0 && (!scenario.properties().isEmpty() || scenario.records().isDeclared()))
       setProperties(scenario);
     RequestSequence.Preload preload = new RequestSequence.Preload(from, scenario.keys());

@@ -15,6 +15,7 @@ final class RequestWriter {
   private static final int MAX_PART_BYTES = MAX_HEAD_BYTES / 3;
 
   private static final byte[] LINE_END = bytes("\r\n");
+  private static final byte[] IF_MATCH = bytes("If-Match:");
 
   private final IndexUse indexes;
   private final SplittableRandom random = new SplittableRandom();
@@ -66,6 +67,13 @@ final class RequestWriter {
     out.put(reads ? afterGet : afterPut);
     if (!reads) writeEntries(request.key(), out);
     out.put(LINE_END);
+  }
+
+  /** Writes the head of a write that has a tag as its condition. */
+  void writeIfMatch(Request request, byte[] tag, ByteBuffer out) {
+    write(request, out);
+    out.position(out.position() - LINE_END.length);
+    out.put(IF_MATCH).put(tag).put(LINE_END).put(LINE_END);
   }
 
   private void writeEntries(int key, ByteBuffer out) {

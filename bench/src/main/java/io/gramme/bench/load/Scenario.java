@@ -100,8 +100,17 @@ record Scenario(
             || !properties.isEmpty()
             || !(readQuery + writeQuery).isEmpty()))
       throw new IllegalArgumentException("the protocol cassandra needs plain values and requests");
+    if (protocol == Protocol.ETCD
+        && (!isConsistent
+            || valueBytes > GrpcConnection.MAX_VALUE_BYTES
+            || !properties.isEmpty()
+            || !(readQuery + writeQuery).isEmpty()))
+      throw new IllegalArgumentException(
+          "the protocol etcd needs consistent, and small plain values and requests");
     boolean hasWrite =
-        protocol == Protocol.HTTP || protocol.isRedis() && write == WriteForm.INCREMENT;
+        protocol == Protocol.HTTP
+            || protocol == Protocol.ETCD && write == WriteForm.UPDATE
+            || protocol.isRedis() && write == WriteForm.INCREMENT;
     if (write != WriteForm.PUT
         && (!hasWrite || elements > 0 || indexes.entries() > 0 || records.isJson()))
       throw new IllegalArgumentException(

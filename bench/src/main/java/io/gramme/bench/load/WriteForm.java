@@ -8,6 +8,8 @@ enum WriteForm {
   PUT("PUT", "", "Content-Type: application/octet-stream\r\n"),
   /** Replaces a value on the condition that it exists, which holds and takes a whole round. */
   PUT_CONDITIONAL("PUT", "", PUT.headers + "If-Match: *\r\n"),
+  /** Reads a value, and replaces it if it is unchanged. It repeats both until that succeeds. */
+  UPDATE("PUT", "", PUT.headers),
   /** Stores random bytes for a day. */
   PUT_EXPIRING("PUT", "-expiring", PUT.headers + "X-Gramme-Expires-In: 86400\r\n"),
   /** Renews such a value, which needs no write in its first two hours. */
@@ -59,7 +61,7 @@ enum WriteForm {
   /** The form that creates the keys for this one. */
   WriteForm loading() {
     return switch (this) {
-      case PUT_CONDITIONAL -> PUT;
+      case PUT_CONDITIONAL, UPDATE -> PUT;
       case RENEWAL -> PUT_EXPIRING;
       case MERGE_PATCH -> PUT_OBJECT;
       case PUT, PUT_EXPIRING, PUT_OBJECT, CART_INCREMENT, INCREMENT -> this;
@@ -68,7 +70,7 @@ enum WriteForm {
 
   Bodies bodies(int valueBytes) {
     return switch (this) {
-      case PUT, PUT_CONDITIONAL, PUT_EXPIRING -> Bodies.random(valueBytes);
+      case PUT, PUT_CONDITIONAL, UPDATE, PUT_EXPIRING -> Bodies.random(valueBytes);
       case PUT_OBJECT, MERGE_PATCH -> Bodies.objects(valueBytes);
       case RENEWAL -> Bodies.always(new byte[0]);
       case CART_INCREMENT ->

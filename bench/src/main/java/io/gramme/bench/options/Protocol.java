@@ -10,11 +10,13 @@ public enum Protocol {
   /** The same requests to a server of Redis itself, which has no other port. */
   REDIS_SERVER,
   /** The native protocol of a node of Cassandra. */
-  CASSANDRA;
+  CASSANDRA,
+  /** The gRPC port of a member of etcd. */
+  ETCD;
 
   /** Whether the "node" is a server of another store. */
   public boolean isOfOtherStore() {
-    return this == REDIS_SERVER || this == CASSANDRA;
+    return this == REDIS_SERVER || this == CASSANDRA || this == ETCD;
   }
 
   /** Whether the requests are commands of Redis. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.gramme.bench.load.Conversation.Progress;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,6 +34,27 @@ class WriteFormTest {
     assertThat(request(writes)).startsWith("PUT /buckets/").contains("If-Match: *\r\n");
     assertThat(request(writes.loading(1))).doesNotContain("If-Match");
     assertThat(writes.loading(1).bucketPath()).isEqualTo(writes.bucketPath());
+  }
+
+  @Test
+  void updateReadsAndWritesUntilItsConditionHolds() {
+    Scenario update = shipped.with(Map.of("value-bytes", "1")).one("light-update");
+    var conversation = new HttpConversation(update, update.bodies(), Optional.empty());
+    for (String status : List.of("412", "204")) {
+      assertThat(head(conversation)).startsWith("GET ");
+      String read = "HTTP/1.1 200 OK\r\nETag: \"aB" + status + "\"\r\nContent-Length: 1\r\n\r\nx";
+      assertThat(conversation.read(US_ASCII.encode(read))).isEqualTo(Progress.AGAIN);
+      assertThat(head(conversation))
+          .startsWith("PUT ")
+          .endsWith("If-Match: \"aB" + status + "\"\r\n\r\n");
+      assertThat(conversation.read(US_ASCII.encode("HTTP/1.1 " + status + " X\r\n\r\n")))
+          .isEqualTo(status.equals("412") ? Progress.AGAIN : Progress.WHOLE);
+    }
+    assertThat(conversation.error()).isEmpty();
+  }
+
+  private static String head(Conversation conversation) {
+    return US_ASCII.decode(conversation.begin(new Request(Request.Kind.WRITE, 0))[0]).toString();
   }
 
   /** A patch that changes nothing would need no write. */
