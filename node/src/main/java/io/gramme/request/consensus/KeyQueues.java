@@ -1,5 +1,7 @@
 package io.gramme.request.consensus;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import io.gramme.core.model.Key;
 import io.gramme.request.coordination.Refusal;
 import java.util.ArrayDeque;
@@ -31,8 +33,8 @@ final class KeyQueues {
 
     /**
      * @param endNanos end of the request, by the monotonic clock
-     * @param onTurn runs when the place gets the key or an {@link #outcome}, in the thread of
-     *     another request; it must not block
+     * @param onTurn runs when the place gets the key or an {@link #outcome}, or is released, in
+     *     the thread of another request; it must not block
      */
     Place(Key key, KeyOperation operation, long endNanos, Runnable onTurn) {
       this.key = key;
@@ -66,6 +68,11 @@ final class KeyQueues {
       return outcome;
     }
 
+    /** A read precedes the next attempt of a compare-and-set. */
+    private boolean isRival() {
+      return operation.excludesRivals() || operation instanceof KeyOperation.Read;
+    }
+
     private boolean canShare() {
       return isConfirmed && operation instanceof KeyOperation.Change change && !change.isAlone();
     }
@@ -75,6 +82,9 @@ final class KeyQueues {
 
   /** The first place of a queue has the key. No queue is empty. */
   private final Map<Key, Deque<Place>> queues = new HashMap<>();
+
+  /** See {@link #hold}. Their runners leave after a short time at the latest. */
+  private final ListMultimap<Key, Place> held = ArrayListMultimap.create();
 
   private int waiting;
   private long waitingBytes;
@@ -132,27 +142,45 @@ final class KeyQueues {
   }
 
   /**
-   * Moves the place that has the key behind all that wait, and notifies the first of them.
+   * Passes the key of a successful compare-and-set on, if a rival waits for it. The place is then
+   * <i>held</i>, so that its client does not compete again yet. Each request that leaves no rival
+   * behind releases the oldest held place. Few clients therefore compete at a time, and in turns.
    *
-   * @return false, without a change, if none waits
+   * @return false, without a change, if no rival waits
    */
-  boolean moveToEnd(Place place) {
-    Optional<Place> next = rotate(place);
+  boolean hold(Place winner) {
+    Optional<Place> next = moveToHeld(winner);
     next.ifPresent(it -> it.onTurn.run());
     return next.isPresent();
   }
 
-  /** Removes a place, if it is in a queue, and notifies the one that gets the key. */
-  void leave(Place place) {
-    remove(place).ifPresent(next -> next.onTurn.run());
+  synchronized boolean isHeld(Place place) {
+    return held.containsEntry(place.key, place);
   }
 
-  private synchronized Optional<Place> rotate(Place place) {
-    if (!hasTurn(place) || queues.get(place.key).size() == 1) return Optional.empty();
-    Optional<Place> next = remove(place);
-    queues.get(place.key).add(place);
-    count(place, 1);
-    return next;
+  /** Removes a place, and notifies the one that gets the key, and the one that is released. */
+  void leave(Place place) {
+    for (Place each : afterLeaving(place)) each.onTurn.run();
+  }
+
+  private synchronized Optional<Place> moveToHeld(Place place) {
+    if (!hasTurn(place) || !hasRivalOf(place)) return Optional.empty();
+    held.put(place.key, place);
+    return remove(place);
+  }
+
+  private synchronized List<Place> afterLeaving(Place place) {
+    if (held.remove(place.key, place) || !queues.containsKey(place.key)) return List.of();
+    List<Place> notified = new ArrayList<>(0);
+    if (held.containsKey(place.key) && queues.get(place.key).contains(place) && !hasRivalOf(place))
+      notified.add(held.get(place.key).removeFirst());
+    remove(place).ifPresent(notified::add);
+    return notified;
+  }
+
+  private boolean hasRivalOf(Place place) {
+    for (Place other : queues.get(place.key)) if (other != place && other.isRival()) return true;
+    return false;
   }
 
   private synchronized Optional<Place> remove(Place place) {

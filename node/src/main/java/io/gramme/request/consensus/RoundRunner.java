@@ -148,9 +148,10 @@ final class RoundRunner implements ConsensusEffect.Shell {
     if (wait != Wait.TURN) return;
     if (place.outcome().isPresent()) {
       endWithoutTurn();
-    } else if (node.queues().hasTurn(place)) {
-      if (withheld.isPresent()) respond(withheld.get());
-      else if (!isConfirmed || !givesWay()) beginBatch();
+    } else if (withheld.isPresent()) {
+      if (!node.queues().isHeld(place)) respond(withheld.get());
+    } else if (node.queues().hasTurn(place) && (!isConfirmed || !givesWay())) {
+      beginBatch();
     }
   }
 
@@ -401,7 +402,7 @@ final class RoundRunner implements ConsensusEffect.Shell {
   }
 
   /**
-   * The winner of a compare-and-set gets its response after the requests that wait for the key.
+   * The winner of a compare-and-set gets its response after its rivals; see {@link KeyQueues#hold}.
    * Otherwise it would be the first to read the new revision, and would win every time.
    */
   @Override
@@ -416,7 +417,7 @@ final class RoundRunner implements ConsensusEffect.Shell {
     boolean hasWon =
         (decision instanceof Decision.Chosen || decision instanceof Decision.Changed)
             && plan.operation().excludesRivals();
-    if (!hasWon || !node.queues().moveToEnd(place)) {
+    if (!hasWon || !node.queues().hold(place)) {
       respond(decision);
       return;
     }

@@ -11,6 +11,7 @@ import io.gramme.request.coordination.Refusal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class KeyQueuesTest {
@@ -51,14 +52,33 @@ class KeyQueuesTest {
   }
 
   @Test
-  void movesRequestToEndOnlyIfOthersWait() {
-    Place first = enter(CART, "first", 100);
-    assertThat(queues.moveToEnd(first)).isFalse();
-    Place second = enter(CART, "second", 0);
-    assertThat(queues.moveToEnd(first)).isTrue();
-    assertThat(queues.enter(place(CART, "", 1))).containsInstanceOf(Refusal.Overloaded.class);
-    queues.leave(second);
-    assertThat(turns).containsExactly("second", "first");
+  void holdsWinnerOnlyIfRivalWaits() {
+    Place first = rival("first");
+    assertThat(roomy.hold(first)).isFalse();
+    roomy.enter(place(CART, "change", 1));
+    assertThat(roomy.hold(first)).isFalse();
+    rival("second");
+
+    assertThat(roomy.hold(first)).isTrue();
+    assertThat(roomy.isHeld(first)).isTrue();
+    assertThat(turns).containsExactly("change");
+  }
+
+  @Test
+  void releasesOneWinnerForEachRequestThatLeavesNoRival() {
+    List<Place> all = Stream.of("a", "b", "c", "d", "e").map(this::rival).toList();
+    all.subList(0, 3).forEach(roomy::hold);
+    roomy.leave(all.get(3));
+    assertThat(all).filteredOn(roomy::isHeld).isEqualTo(all.subList(0, 3));
+
+    roomy.leave(all.get(4));
+    Place next = rival("f");
+    roomy.leave(all.get(0));
+    roomy.leave(all.get(1));
+    assertThat(all).filteredOn(roomy::isHeld).containsExactly(all.get(2));
+
+    roomy.leave(next);
+    assertThat(turns).containsExactly("b", "c", "d", "e", "a", "c");
   }
 
   @Test
@@ -115,6 +135,13 @@ class KeyQueuesTest {
   private Place enter(Key key, String name, long bytes) {
     Place place = place(key, name, bytes);
     assertThat(queues.enter(place)).isEmpty();
+    return place;
+  }
+
+  private Place rival(String name) {
+    var write = new KeyOperation.Write(Condition.revisionIn(List.of(7L)), Value.text("milk"));
+    Place place = new Place(CART, write, END, () -> turns.add(name));
+    assertThat(roomy.enter(place)).isEmpty();
     return place;
   }
 
