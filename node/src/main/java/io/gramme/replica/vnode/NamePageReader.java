@@ -90,6 +90,11 @@ final class NamePageReader {
       add(last);
       return false;
     }
+
+    @Override
+    public boolean isShort() {
+      return true;
+    }
   }
 
   private void scan(LocalRecord record) {

@@ -133,6 +133,11 @@ final class PendingWrites {
       return isContinued;
     }
 
+    @Override
+    public boolean isShort() {
+      return visitor.isShort();
+    }
+
     void finish() {
       while (isContinued && !waiting.isEmpty()) visitFirst();
     }

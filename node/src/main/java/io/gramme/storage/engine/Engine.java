@@ -24,6 +24,23 @@ public interface Engine extends AutoCloseable {
      * @return whether to continue
      */
     boolean visit(byte[] key, byte[] value);
+
+    /**
+     * Whether the scan is short, so that the engine caches what it reads, as for a single key.
+     * Other scans would displace the cache, and a scrub must read the disk.
+     */
+    default boolean isShort() {
+      return false;
+    }
+  }
+
+  /** The visitor of a {@linkplain EntryVisitor#isShort short} scan. */
+  @FunctionalInterface
+  interface ShortVisitor extends EntryVisitor {
+    @Override
+    default boolean isShort() {
+      return true;
+    }
   }
 
   /**

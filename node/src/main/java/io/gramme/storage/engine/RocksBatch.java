@@ -22,6 +22,9 @@ final class RocksBatch {
   /** A larger batch is not copied in the heap. */
   private static final int MAX_COPIED_BYTES = 2 << 20;
 
+  /** For larger changes on average, the copies of a whole batch take longer than the calls. */
+  private static final int MAX_COPIED_CHANGE_BYTES = 4 << 10;
+
   /** The memory table inserts neighbours faster. That outweighs the sort above this size. */
   private static final int MAX_UNSORTED = 64;
 
@@ -35,7 +38,8 @@ final class RocksBatch {
       size += 1 + sizeOf(change.key());
       if (change instanceof EntryChange.Put put) size += sizeOf(put.value());
     }
-    if (size > MAX_COPIED_BYTES) return changeByChange(changes);
+    if (size > MAX_COPIED_BYTES || size / MAX_COPIED_CHANGE_BYTES > changes.size())
+      return changeByChange(changes, size);
     ByteBuffer batch = ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
     batch.putLong(0).putInt(changes.size());
     for (EntryChange change : changes) {
@@ -52,8 +56,9 @@ final class RocksBatch {
     return Arrays.asList(all);
   }
 
-  private static WriteBatch changeByChange(List<EntryChange> changes) throws RocksDBException {
-    WriteBatch batch = new WriteBatch();
+  private static WriteBatch changeByChange(List<EntryChange> changes, int size)
+      throws RocksDBException {
+    WriteBatch batch = new WriteBatch(size);
     try {
       for (EntryChange change : changes) {
         if (change instanceof EntryChange.Put put) batch.put(put.key(), put.value());

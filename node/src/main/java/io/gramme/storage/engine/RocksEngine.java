@@ -224,7 +224,7 @@ public final class RocksEngine implements Engine {
       if (Arrays.compareUnsigned(from, to) >= 0) return;
       try (Slice end = new Slice(to);
           ReadOptions range = new ReadOptions();
-          RocksIterator iterator = database.newIterator(upTo(end, range))) {
+          RocksIterator iterator = database.newIterator(upTo(end, range, visitor))) {
         iterator.seek(from);
         visitAll(from, iterator, iterator::next, visitor);
       }
@@ -243,7 +243,7 @@ public final class RocksEngine implements Engine {
           Slice end = new Slice(to);
           ReadOptions range = new ReadOptions();
           RocksIterator iterator =
-              database.newIterator(upTo(end, range).setIterateLowerBound(start))) {
+              database.newIterator(upTo(end, range, visitor).setIterateLowerBound(start))) {
         iterator.seekToLast();
         visitAll(to, iterator, iterator::prev, visitor);
       }
@@ -252,8 +252,11 @@ public final class RocksEngine implements Engine {
     }
   }
 
-  private static ReadOptions upTo(Slice end, ReadOptions options) {
-    return options.setVerifyChecksums(true).setFillCache(false).setIterateUpperBound(end);
+  private static ReadOptions upTo(Slice end, ReadOptions options, EntryVisitor visitor) {
+    return options
+        .setVerifyChecksums(true)
+        .setFillCache(visitor.isShort())
+        .setIterateUpperBound(end);
   }
 
   /** Damage also ends an iterator, and only its status shows the difference. */

@@ -12,6 +12,7 @@ import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import io.gramme.storage.commit.GroupCommit;
 import io.gramme.storage.commit.HeldReads;
+import io.gramme.storage.engine.Engine.ShortVisitor;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.entries.ChecksummedValue;
 import io.gramme.storage.entries.EntryKind;
@@ -106,11 +107,12 @@ public final class NodeTerms {
           from,
           to,
           range.isDescending(),
-          (key, bytes) -> {
-            TermValue value = TermValue.decode(ChecksummedValue.readLong(key, bytes));
-            ByteReader rest = ByteReader.of(ByteBuffer.wrap(key, shared, key.length - shared));
-            return visitor.visit(TermKey.readEntry(rest), TermKey.partitionOf(key), value);
-          });
+          (ShortVisitor)
+              (key, bytes) -> {
+                TermValue value = TermValue.decode(ChecksummedValue.readLong(key, bytes));
+                ByteReader rest = ByteReader.of(ByteBuffer.wrap(key, shared, key.length - shared));
+                return visitor.visit(TermKey.readEntry(rest), TermKey.partitionOf(key), value);
+              });
     } catch (StoreDamagedException e) {
       onDamage(e);
       throw e;

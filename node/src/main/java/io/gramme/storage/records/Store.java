@@ -16,6 +16,8 @@ import io.gramme.storage.commit.GroupCommit;
 import io.gramme.storage.commit.HeldReads;
 import io.gramme.storage.commit.WriteFailure;
 import io.gramme.storage.commit.WriteListener;
+import io.gramme.storage.engine.Engine.EntryVisitor;
+import io.gramme.storage.engine.Engine.ShortVisitor;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StorageClosedException;
 import io.gramme.storage.engine.StoreDamagedException;
@@ -62,6 +64,11 @@ public final class Store {
      * @return whether to continue
      */
     boolean visit(Key key, LocalRecord record);
+
+    /** See {@link EntryVisitor#isShort}. */
+    default boolean isShort() {
+      return false;
+    }
   }
 
   /** A key whose record contains only tombstones, and its position in their order by time. */
@@ -538,14 +545,13 @@ public final class Store {
   }
 
   private void scan(byte[] from, byte[] to, boolean isBackward, RecordVisitor visitor) {
+    EntryVisitor decoding =
+        (key, value) ->
+            visitor.visit(
+                PartitionEntries.decodedKey(key), PartitionEntries.decodedRecord(key, value));
     reading(() -> {
       writer.scan(
-          from,
-          to,
-          isBackward,
-          (key, value) ->
-              visitor.visit(
-                  PartitionEntries.decodedKey(key), PartitionEntries.decodedRecord(key, value)));
+          from, to, isBackward, visitor.isShort() ? (ShortVisitor) decoding::visit : decoding);
       return true;
     });
   }
