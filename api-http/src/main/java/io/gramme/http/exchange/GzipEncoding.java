@@ -4,6 +4,7 @@ import io.gramme.core.model.Blob;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Locale;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
 /**
@@ -21,6 +22,7 @@ public record GzipEncoding(Request request) {
   private static final String TAG = "ETag";
   private static final String TAG_SUFFIX = "-gzip";
   private static final int MIN_BYTES = 1_024;
+  private static final int BUFFER_BYTES = 4 << 10;
 
   /** The entity tag of the compressed form. Different bytes need a different strong tag. */
   public static String gzipTagOf(String tag) {
@@ -95,9 +97,17 @@ public record GzipEncoding(Request request) {
     return tagged.with(ENCODING, "gzip").withBody(compressed(plain.body()));
   }
 
+  /** The default level takes several times as long, on a thread that other requests wait for. */
+  private static final class QuickGzip extends GZIPOutputStream {
+    QuickGzip(BodyWriter out) throws IOException {
+      super(out, BUFFER_BYTES);
+      def.setLevel(Deflater.BEST_SPEED);
+    }
+  }
+
   private static Body compressed(Body plain) {
     BodyWriter bytes = new BodyWriter();
-    try (GZIPOutputStream gzip = new GZIPOutputStream(bytes)) {
+    try (GZIPOutputStream gzip = new QuickGzip(bytes)) {
       for (Blob piece : plain.pieces()) gzip.write(piece.bytes());
     } catch (IOException e) {
       throw new UncheckedIOException("cannot compress in memory", e);

@@ -1,9 +1,9 @@
 package io.gramme.cluster.access;
 
+import com.google.common.hash.Hashing;
 import io.gramme.core.model.Blob;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Base64;
 
@@ -39,11 +39,7 @@ public record Secret(Blob hash) {
   }
 
   private static byte[] sha256(String secret) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    return Hashing.sha256().hashString(secret, StandardCharsets.UTF_8).asBytes();
   }
 
   /** Keeps the hash out of logs. */
