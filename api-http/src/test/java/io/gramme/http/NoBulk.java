@@ -5,7 +5,9 @@ import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import io.gramme.core.quorum.Quorum;
+import io.gramme.request.coordination.ReadOptions;
 import io.gramme.service.backup.RecordBatch;
+import io.gramme.service.bulk.AgreedReads;
 import io.gramme.service.bulk.BulkRecords;
 import io.gramme.service.bulk.Range;
 import java.util.List;
@@ -45,6 +47,11 @@ public final class NoBulk implements BulkRecords {
   @Override
   public CompletionStage<Map<Key, Siblings>> read(List<Key> keys) {
     return CompletableFuture.completedStage(agreed);
+  }
+
+  @Override
+  public CompletionStage<AgreedReads> readFor(List<Key> keys, ReadOptions options) {
+    return CompletableFuture.completedStage(AgreedReads.NONE);
   }
 
   @Override

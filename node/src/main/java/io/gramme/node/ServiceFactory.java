@@ -203,7 +203,7 @@ final class ServiceFactory {
 
   BulkRecords bulk(Backups imports) {
     return new CoordinatedBulk(
-        directory.nodeId(), view, actors.coordinators(), imports, keyValue());
+        directory.nodeId(), view, actors.coordinators(), imports, keyValue(), node.stats());
   }
 
   Admin admin() {

@@ -3,6 +3,7 @@ package io.gramme.http.batch;
 import com.google.common.base.CharMatcher;
 import io.gramme.api.access.Requirement;
 import io.gramme.api.keys.KeyRules;
+import io.gramme.api.limits.ByteBudget;
 import io.gramme.api.metrics.Operation;
 import io.gramme.cluster.access.GrantScope;
 import io.gramme.cluster.access.Permission;
@@ -17,11 +18,14 @@ import io.gramme.http.metrics.MeasuredRequest;
 import io.gramme.http.object.KeyDocument;
 import io.gramme.http.object.ObjectResource;
 import io.gramme.request.coordination.ReadOptions;
+import io.gramme.service.bulk.AgreedReads;
 import io.gramme.service.data.KeyWindow;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -82,17 +86,36 @@ final class Batch {
           checked
               .thenCompose(before -> request.client().refusalOf(Requirement.of(scope, each)))
               .thenAccept(refusal -> refusal.ifPresent(it -> denied.put(each, it)));
-    var bounds = new KeyWindow.Bounds(body.keys().size(), MAX_RESULT_BYTES, reading.timeout());
-    KeyWindow.Request<Result> each = body.isRead() ? this::read : this::write;
+    List<Key> keys = body.keys().stream().map(name -> new Key(path.toBucket(), name)).toList();
     return new DeferredResponse.LaterAny(
-        checked.thenApply(all ->
-            node.windows()
-                .run(
-                    request,
-                    bounds,
-                    otherBytes(),
-                    each,
-                    first -> CompletableFuture.completedStage(response(first)))));
+        checked.thenCompose(all -> readInBulk(keys)).thenApply(known -> run(keys, known)));
+  }
+
+  private CompletionStage<AgreedReads> readInBulk(List<Key> keys) {
+    return body.isRead() && denied.isEmpty()
+        ? node.bulk().readFor(keys, reading)
+        : CompletableFuture.completedStage(AgreedReads.NONE);
+  }
+
+  private DeferredResponse run(List<Key> keys, AgreedReads known) {
+    Duration left = reading.timeout().minus(sinceArrival());
+    return node.windows()
+        .run(
+            known.heldBytesFor(keys),
+            request,
+            new KeyWindow.Bounds(keys.size(), MAX_RESULT_BYTES, left, inFlight()),
+            otherBytes(),
+            (place, timeout) ->
+                body.isRead() ? read(keys.get(place), timeout, known) : write(place, timeout),
+            first -> CompletableFuture.completedStage(response(first)));
+  }
+
+  /** Large values count toward the limits of a node, and a delete can read one first. */
+  private int inFlight() {
+    boolean hasSmallPuts =
+        body.permissions().equals(Set.of(Permission.PUT))
+            && request.body().size() / body.keys().size() <= ByteBudget.LARGE_BYTES;
+    return hasSmallPuts ? KeyWindow.WIDE : KeyWindow.NARROW;
   }
 
   /** The response has a result for each key that was not begun, with the key of the request. */
@@ -100,14 +123,17 @@ final class Batch {
     return (long) NOT_BEGUN_BYTES * body.keys().size() + request.body().size();
   }
 
-  private CompletionStage<Result> read(int place, Duration timeout) {
-    Blob name = body.keys().get(place);
+  private CompletionStage<Result> read(Key key, Duration timeout, AgreedReads known) {
+    Blob name = key.name();
     if (denied.containsKey(Permission.GET))
       return CompletableFuture.completedStage(
           new Result(results.of(name, denied.get(Permission.GET)), 0));
-    MeasuredRequest measured = MeasuredRequest.begin(node.metrics(), Operation.GET, path.type());
-    return node.store()
-        .get(new Key(path.toBucket(), name), reading.within(timeout))
+    Duration waited = known.outcomes().containsKey(key) ? sinceArrival() : Duration.ZERO;
+    var measured =
+        new MeasuredRequest(
+            node.metrics(), node.metrics().begin(Operation.GET, path.type()).after(waited));
+    return known
+        .get(key, reading.within(timeout), node.store())
         .thenApply(outcome -> {
           measured.endRead(outcome, results.statusOf(outcome));
           Body json = results.ofRead(results.keys().begin(name), outcome);
@@ -118,7 +144,7 @@ final class Batch {
   private CompletionStage<Result> write(int place, Duration timeout) {
     BatchWrite write = body.write(place);
     Blob name = write.key();
-    Duration queued = Duration.ofNanos(System.nanoTime() - arrivalNanos);
+    Duration queued = sinceArrival();
     DeferredResponse deferred =
         refusalOf(write)
             .map(DeferredResponse::now)
@@ -128,6 +154,10 @@ final class Batch {
             ? later.response()
             : CompletableFuture.completedStage(((DeferredResponse.Now) deferred).response());
     return response.thenApply(it -> new Result(results.of(name, it), 0));
+  }
+
+  private Duration sinceArrival() {
+    return Duration.ofNanos(System.nanoTime() - arrivalNanos);
   }
 
   /** What the server checks before it passes on a single request. */

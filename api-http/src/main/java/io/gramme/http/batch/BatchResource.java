@@ -11,12 +11,13 @@ import io.gramme.http.exchange.Route;
 import io.gramme.http.object.KeyDocument;
 import io.gramme.http.object.Parameters;
 import io.gramme.request.coordination.ReadOptions;
+import io.gramme.service.bulk.BulkRecords;
 import io.gramme.service.data.KeyValue;
 import java.util.function.Function;
 
 /** Reads or writes many keys of a bucket: {@code POST /types/T/buckets/B/batch}. Thread-safe. */
 public record BatchResource(
-    KeyValue store, KeyWindows windows, RequestMetrics metrics, Limits limits) {
+    KeyValue store, BulkRecords bulk, KeyWindows windows, RequestMetrics metrics, Limits limits) {
 
   public static final int MAX_BODY_BYTES = 8 << 20;
 

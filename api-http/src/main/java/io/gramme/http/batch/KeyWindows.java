@@ -16,7 +16,7 @@ import java.util.function.LongPredicate;
 public final class KeyWindows {
 
   /** Many batches together leave the limit of requests in flight to other clients. */
-  private static final int SHARED_PLACES = 64;
+  private static final int SHARED_PLACES = 3 * KeyWindow.WIDE;
 
   private final Semaphore places = new Semaphore(SHARED_PLACES);
   private final ByteBudget responses;
@@ -28,23 +28,13 @@ public final class KeyWindows {
   /**
    * Runs the keys of a request, until its client disconnects.
    *
+   * @param heldBytes the size of the records that the request already holds. They share the
+   *     reservation of the results, because only the single reservation of a client may exceed the
+   *     limit
    * @param otherBytes the size of the response without the results
    * @param respond receives the results of the first keys; at least one, if there is a key
    */
   public <T extends KeyWindow.Result> DeferredResponse run(
-      Request request,
-      KeyWindow.Bounds bounds,
-      long otherBytes,
-      KeyWindow.Request<T> each,
-      Function<Queue<T>, CompletionStage<Response>> respond) {
-    return runHolding(0, request, bounds, otherBytes, each, respond);
-  }
-
-  /**
-   * As {@link #run}, for a request that already holds records. They share the reservation of the
-   * results, because only the single reservation of a client may exceed the limit.
-   */
-  public <T extends KeyWindow.Result> DeferredResponse runHolding(
       long heldBytes,
       Request request,
       KeyWindow.Bounds bounds,

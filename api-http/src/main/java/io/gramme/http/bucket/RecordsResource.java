@@ -102,7 +102,7 @@ public final class RecordsResource {
       Map<Key, Siblings> known,
       long nowMillis) {
     boolean waits = known.size() < keys.size();
-    return windows.runHolding(
+    return windows.run(
         waits ? known.values().stream().mapToLong(Siblings::maxEncodedBytes).sum() : 0,
         request,
         new KeyWindow.Bounds(keys.size(), PAGE_BYTES, options.timeout()),

@@ -16,6 +16,7 @@ import io.gramme.http.exchange.Route;
 import io.gramme.http.object.KeyDocument;
 import io.gramme.http.object.Parameters;
 import io.gramme.http.object.RefusalResponse;
+import io.gramme.service.bulk.BulkRecords;
 import io.gramme.service.data.KeyValue;
 import io.gramme.service.query.Queries;
 import java.util.function.Function;
@@ -34,6 +35,7 @@ public final class QueryResource {
   private final EmptyResults empty;
 
   private final KeyValue store;
+  private final BulkRecords bulk;
   private final KeyWindows windows;
   private final Limits limits;
   private final ByteBudget responses;
@@ -42,12 +44,18 @@ public final class QueryResource {
    * @param responses the memory budget for responses
    */
   public QueryResource(
-      Queries queries, KeyValue store, KeyWindows windows, Limits limits, ByteBudget responses) {
+      Queries queries,
+      KeyValue store,
+      BulkRecords bulk,
+      KeyWindows windows,
+      Limits limits,
+      ByteBudget responses) {
 
     this.queries = queries;
     this.empty = new EmptyResults(queries);
 
     this.store = store;
+    this.bulk = bulk;
     this.windows = windows;
     this.limits = limits;
     this.responses = responses;
@@ -106,6 +114,7 @@ public final class QueryResource {
           page ->
               new ValuePage(
                       store,
+                      bulk,
                       pages,
                       ValuePage.reading(pages.readQuorum(), props, pages.timeLeft()),
                       form,

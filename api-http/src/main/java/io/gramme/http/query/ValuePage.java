@@ -18,6 +18,8 @@ import io.gramme.http.object.RefusalResponse;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.Refusal;
+import io.gramme.service.bulk.AgreedReads;
+import io.gramme.service.bulk.BulkRecords;
 import io.gramme.service.data.KeyValue;
 import io.gramme.service.data.KeyWindow;
 import io.gramme.service.query.Queries;
@@ -39,7 +41,12 @@ import java.util.function.Predicate;
  *     would hide a result
  */
 record ValuePage(
-    KeyValue store, QueryPages pages, ReadOptions reading, ResultForm form, KeyResults results) {
+    KeyValue store,
+    BulkRecords bulk,
+    QueryPages pages,
+    ReadOptions reading,
+    ResultForm form,
+    KeyResults results) {
 
   private static final long MAX_BYTES = 4 << 20;
 
@@ -78,33 +85,40 @@ record ValuePage(
    */
   DeferredResponse deferred(
       Request request, KeyWindows windows, List<TermEntry> entries, boolean mayContinue) {
-    return windows.run(
-        request,
-        new KeyWindow.Bounds(entries.size(), MAX_BYTES, reading.timeout()),
-        // The commas between the results, and a continuation.
-        entries.size() + (long) ByteBudget.LARGE_BYTES,
-        (place, timeout) -> read(entries.get(place), timeout),
-        first -> checked(first, mayContinue || first.size() < entries.size()));
+    List<Key> keys = entries.stream().map(this::keyOf).toList();
+    return new DeferredResponse.LaterAny(
+        bulk.readFor(keys, reading)
+            .thenApply(known ->
+                windows.run(
+                    known.heldBytesFor(keys),
+                    request,
+                    new KeyWindow.Bounds(entries.size(), MAX_BYTES, pages.timeLeft()),
+                    // The commas between the results, and a continuation.
+                    entries.size() + (long) ByteBudget.LARGE_BYTES,
+                    (place, timeout) -> read(entries.get(place), timeout, known),
+                    first -> checked(first, mayContinue || first.size() < entries.size()))));
+  }
+
+  private Key keyOf(TermEntry entry) {
+    return new Key(form.query().query().bucket(), entry.key());
   }
 
   /**
    * If a quorum lacks the term, the replica that has it must be asked too, or no read repairs them.
    */
-  private CompletionStage<Result> read(TermEntry entry, Duration timeout) {
+  private CompletionStage<Result> read(TermEntry entry, Duration timeout, AgreedReads known) {
     long startNanos = System.nanoTime();
-    return read(entry, reading.within(timeout).ofBatch())
+    return read(entry, reading.within(timeout).ofBatch(), known)
         .thenCompose(first -> {
           Duration left = timeout.minusNanos(System.nanoTime() - startNanos);
           return first.isOmitted() && !first.isLast() && left.toMillis() > 0
-              ? read(entry, reading.within(left))
+              ? read(entry, reading.within(left), AgreedReads.NONE)
               : CompletableFuture.completedStage(first);
         });
   }
 
-  private CompletionStage<Result> read(TermEntry entry, ReadOptions options) {
-    return store
-        .get(new Key(form.query().query().bucket(), entry.key()), options)
-        .thenApply(read -> result(entry, read));
+  private CompletionStage<Result> read(TermEntry entry, ReadOptions options, AgreedReads known) {
+    return known.get(keyOf(entry), options, store).thenApply(read -> result(entry, read));
   }
 
   private Result result(TermEntry entry, ReadOutcome read) {

@@ -87,6 +87,11 @@ public final class RequestMetrics {
       this.beganNanos = beganNanos;
     }
 
+    /** The measurement of a request that has already waited for some time. */
+    public Measurement after(Duration waited) {
+      return new Measurement(meters, beganNanos - waited.toNanos());
+    }
+
     /** Records the request when its response exists, or when its stream begins. */
     public void end(RequestOutcome outcome) {
       meters.record(outcome, nanos.getAsLong() - beganNanos);

@@ -24,11 +24,15 @@ import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Get;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.KeyRead;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
+import io.gramme.request.coordination.ReadOptions;
+import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.coordination.ReadPlan;
 import io.gramme.request.coordination.ReplicaSet;
 import io.gramme.request.coordination.RequestPlanner;
 import io.gramme.request.coordination.Trace;
 import io.gramme.request.coordination.running.Coordinators;
 import io.gramme.request.coordination.running.RequestScope;
+import io.gramme.service.data.OldCounters;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -71,6 +75,7 @@ public final class BulkReads {
   private final Situation node;
   private final Bucket bucket;
   private final BucketProperties properties;
+  private final RequestPlanner planner;
   private final Reconciliation reconciliation;
   private final Quorum readQuorum;
   private final boolean hasNewReplicas;
@@ -79,7 +84,8 @@ public final class BulkReads {
     this.node = node;
     this.bucket = bucket;
     this.properties = properties;
-    reconciliation = new RequestPlanner(node.ring(), properties).policy().reconciliation();
+    planner = new RequestPlanner(node.ring(), properties);
+    reconciliation = planner.policy().reconciliation();
     readQuorum = properties.atLeastQuorum(Quorum.DEFAULT);
     hasNewReplicas =
         node.catalog().mayHaveNewReplicas(bucket, node.time().getAsLong())
@@ -119,8 +125,53 @@ public final class BulkReads {
     return ofStoredKeys(keys, stored -> callback.accept(asRead(stored)));
   }
 
-  /** The same with the versions as the replicas store them. */
+  /**
+   * The request for some keys of a client, within the timeout of its options.
+   *
+   * @param callback receives once the keys whose agreeing quorum satisfies these options
+   */
+  public Coordinators.Run ofClient(
+      List<Key> keys, ReadOptions options, Consumer<Map<Key, ReadOutcome>> callback) {
+    return ofStoredKeys(
+        keys,
+        options.timeout(),
+        stored -> {
+          Map<Key, ReadOutcome> outcomes = HashMap.newHashMap(stored.size());
+          stored.forEach((key, siblings) ->
+              outcomeOf(key, siblings, options).ifPresent(it -> outcomes.put(key, it)));
+          callback.accept(outcomes);
+        });
+  }
+
+  /** Whether the quorum of a bulk read can satisfy a read of a key. */
+  boolean satisfies(Key key, ReadOptions options) {
+    return planOf(key, options).isPresent();
+  }
+
+  private Optional<ReadPlan> planOf(Key key, ReadOptions options) {
+    if (!(planner.read(key, options) instanceof RequestPlanner.Plan<ReadPlan>(ReadPlan plan)))
+      return Optional.empty();
+    int responses = requiredOf(plan.replicas());
+    for (Tally.Need need : plan.needs()) if (need.required() > responses) return Optional.empty();
+    return Optional.of(plan).filter(it -> it.awaited().isNone());
+  }
+
+  private Optional<ReadOutcome> outcomeOf(Key key, Siblings stored, ReadOptions options) {
+    Optional<ReadPlan> plan = planOf(key, options);
+    if (stored.isEmpty())
+      return plan.filter(it -> it.notfoundOk() || it.basicQuorum())
+          .map(any -> new ReadOutcome.NotFound());
+    return plan.map(any -> ReadOutcome.Found.of(stored, reconciliation, "", List.of()))
+        .map(found -> OldCounters.asValue(key, found.asOf(node.time().getAsLong())));
+  }
+
+  /** The same as {@link #ofKeys}, with the versions as the replicas store them. */
   Coordinators.Run ofStoredKeys(List<Key> keys, Consumer<Map<Key, Siblings>> callback) {
+    return ofStoredKeys(keys, TIMEOUT, callback);
+  }
+
+  private Coordinators.Run ofStoredKeys(
+      List<Key> keys, Duration timeout, Consumer<Map<Key, Siblings>> callback) {
     int[] partitions = keys.stream().mapToInt(node.ring()::partitionOf).toArray();
     Map<Integer, ReplicaSet> byPartition = new HashMap<>();
     List<ReplicaSet> replicas = new ArrayList<>();
@@ -129,6 +180,7 @@ public final class BulkReads {
     int recordBytes =
         Math.min(RangeProtocol.MAX_RECORD_BYTES, BundleProtocol.MAX_BYTES / keys.size());
     return request(
+        timeout,
         replicas.stream().map(this::quorumOf).toList(),
         recordBytes,
         (request, part) ->
@@ -218,6 +270,7 @@ public final class BulkReads {
       Blob prefix, CursorPage.Ask ask, Consumer<Optional<Slice>> callback) {
     ReplicaSet replicas = replicasOf(ask.partition());
     return request(
+        TIMEOUT,
         List.of(majorityOf(replicas)),
         ReadSlice.MAX_NAME_BYTES,
         (request, part) ->
@@ -246,6 +299,7 @@ public final class BulkReads {
       Consumer<List<RangeRead>> callback) {
     ReplicaSet replicas = replicasOf(partition);
     return request(
+        TIMEOUT,
         List.of(quorum.apply(replicas)),
         bytes + RangeProtocol.MAX_RECORD_BYTES + Key.MAX_NAME_BYTES,
         (request, part) ->
@@ -298,11 +352,14 @@ public final class BulkReads {
   }
 
   private BulkRound.Quorum quorumOf(ReplicaSet replicas) {
+    return new BulkRound.Quorum(candidatesOf(replicas), requiredOf(replicas));
+  }
+
+  private int requiredOf(ReplicaSet replicas) {
     List<NodeId> primaries = replicas.primaries();
     boolean needsAll = hasNewReplicas || replicas.groups().size() > 1;
     int required = readQuorum.among(primaries.size());
-    return new BulkRound.Quorum(
-        candidatesOf(replicas), needsAll ? Math.max(required, primaries.size()) : required);
+    return needsAll ? Math.max(required, primaries.size()) : required;
   }
 
   /**
@@ -310,12 +367,13 @@ public final class BulkReads {
    *     keeps
    */
   private Coordinators.Run request(
+      Duration timeout,
       List<BulkRound.Quorum> quorums,
       long responseBytes,
       BiFunction<RequestScope, Integer, Command> commands,
       Consumer<List<List<Reply>>> callback) {
     return new Coordinators.Run(
-        TIMEOUT,
+        timeout,
         responseBytes * quorums.stream().mapToInt(BulkRound.Quorum::required).sum(),
         Trace.NONE,
         (host, request) -> {

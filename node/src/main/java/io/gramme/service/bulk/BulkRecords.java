@@ -5,6 +5,7 @@ import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import io.gramme.core.quorum.Quorum;
+import io.gramme.request.coordination.ReadOptions;
 import io.gramme.service.backup.RecordBatch;
 import java.util.List;
 import java.util.Map;
@@ -68,8 +69,16 @@ public interface BulkRecords {
   CompletionStage<Map<Key, Siblings>> read(List<Key> keys);
 
   /**
-   * The same for a command that takes an equal key for written. It {@linkplain #confirm confirms}
-   * the keys that it returns.
+   * What {@code KeyValue.get} can return for some of the keys that a client reads. It takes at most
+   * half of the timeout.
+   *
+   * @param keys all of one bucket
+   */
+  CompletionStage<AgreedReads> readFor(List<Key> keys, ReadOptions options);
+
+  /**
+   * The same as {@link #read}, for a command that takes an equal key for written. It {@linkplain
+   * #confirm confirms} the keys that it returns.
    */
   CompletionStage<Map<Key, Siblings>> readConfirmed(List<Key> keys);
 

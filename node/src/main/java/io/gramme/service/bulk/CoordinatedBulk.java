@@ -2,6 +2,7 @@ package io.gramme.service.bulk;
 
 import com.google.common.collect.Lists;
 import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.cluster.liveness.Lateness;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Bucket;
@@ -9,6 +10,7 @@ import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.quorum.Quorum;
 import io.gramme.core.ring.Ring;
+import io.gramme.platform.stats.NodeStats;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.running.Coordinators;
 import io.gramme.service.AdminResult;
@@ -57,6 +59,7 @@ public final class CoordinatedBulk implements BulkRecords {
   private final NodeView view;
   private final ActorRef<Coordinators.Command> coordinators;
   private final Backups imports;
+  private final NodeStats stats;
   private final ChosenDeletes chosenDeletes;
   private final SecureRandom writerIds = new SecureRandom();
 
@@ -65,7 +68,9 @@ public final class CoordinatedBulk implements BulkRecords {
       NodeView view,
       ActorRef<Coordinators.Command> coordinators,
       Backups imports,
-      KeyValue store) {
+      KeyValue store,
+      NodeStats stats) {
+    this.stats = stats;
     this.chosenDeletes =
         new ChosenDeletes(
             key -> store.unmeasured().getState(key, ReadOptions.defaults(CONFIRMATION)));
@@ -91,6 +96,15 @@ public final class CoordinatedBulk implements BulkRecords {
             it -> coordinators.tell(it.ofKeys(keys, result::complete)),
             () -> result.complete(Map.of()));
     return result;
+  }
+
+  @Override
+  public CompletionStage<AgreedReads> readFor(List<Key> keys, ReadOptions options) {
+    Optional<BulkReads> reads = keys.stream().findFirst().flatMap(it -> reads(it.bucket()));
+    if (reads.isEmpty()) return CompletableFuture.completedStage(AgreedReads.NONE);
+    Duration overdue = view.lateness().overdueAfter(Lateness.Work.READ, nearestFirst());
+    return new ClientReads(reads.get(), coordinators::tell, stats.reads(), options, overdue)
+        .run(keys);
   }
 
   @Override

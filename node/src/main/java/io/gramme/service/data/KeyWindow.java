@@ -23,7 +23,11 @@ import java.util.function.LongSupplier;
  */
 public final class KeyWindow<T extends KeyWindow.Result> {
 
-  static final int MAX_IN_FLIGHT = 16;
+  /** The requests in flight if each can have a large value. */
+  public static final int NARROW = 16;
+
+  /** The requests in flight if they write small values. More of them share a sync. */
+  public static final int WIDE = 128;
 
   /** A write that begins later would probably end with an unknown outcome. */
   private static final Duration LAST_START = Duration.ofSeconds(1);
@@ -51,8 +55,15 @@ public final class KeyWindow<T extends KeyWindow.Result> {
    *
    * @param keys the number of keys
    * @param maxBytes the results end with the one that reaches this size
+   * @param inFlight {@link #NARROW} or {@link #WIDE}
    */
-  public record Bounds(int keys, long maxBytes, Duration timeout) {}
+  public record Bounds(int keys, long maxBytes, Duration timeout, int inFlight) {
+
+    /** The limits of a narrow window. */
+    public Bounds(int keys, long maxBytes, Duration timeout) {
+      this(keys, maxBytes, timeout, NARROW);
+    }
+  }
 
   /**
    * What a window shares with the others of its node.
@@ -115,7 +126,7 @@ public final class KeyWindow<T extends KeyWindow.Result> {
     long leastNanos = Math.min(LAST_START.toNanos(), bounds.timeout().toNanos() / 2);
     if (next > 0 && (bytes >= bounds.maxBytes() || leftNanos() < leastNanos)) stop();
     isBeginning =
-        next < end && inFlight < MAX_IN_FLIGHT && (inFlight == 0 || room.places().tryAcquire());
+        next < end && inFlight < bounds.inFlight() && (inFlight == 0 || room.places().tryAcquire());
     if (!isBeginning) return OptionalInt.empty();
     inFlight++;
     return OptionalInt.of(next++);
@@ -128,7 +139,7 @@ public final class KeyWindow<T extends KeyWindow.Result> {
     if (--inFlight > 0) room.places().release();
     if (result.isEmpty() || result.get().isLast()) stop();
     if (place < end) result.ifPresent(it -> keep(place, it));
-    if (isBeginning || inFlight > MAX_IN_FLIGHT / 2) return false;
+    if (isBeginning || inFlight > bounds.inFlight() / 2) return false;
     isBeginning = true;
     return true;
   }

@@ -49,6 +49,17 @@ class KeyWindowTest {
   }
 
   @Test
+  void beginsMoreKeysInWideWindowAsFarAsItHasPlaces() {
+    var bounds = new KeyWindow.Bounds(200, 1, Duration.ofSeconds(10), KeyWindow.WIDE);
+    var room = new KeyWindow.Room(places, bytes -> true, () -> nanos);
+    var results = new KeyWindow<>(bounds, room, this::begin).run().toCompletableFuture();
+    assertThat(begun).hasSize(65);
+    for (int place = 0; place < begun.size(); place++) end(place, 0);
+    assertThat(results.join()).hasSize(200);
+    assertThat(places.availablePermits()).isEqualTo(64);
+  }
+
+  @Test
   void dropsLastResultsWithoutMemory() {
     freeBytes = 25;
     var results = run(5, 1_000);
@@ -90,15 +101,12 @@ class KeyWindowTest {
   }
 
   private CompletableFuture<Queue<Sized>> run(int keys, long maxBytes) {
-    return window(
-            keys,
-            maxBytes,
-            (place, timeout) -> {
-              begun.add(new CompletableFuture<>());
-              return begun.get(place);
-            })
-        .run()
-        .toCompletableFuture();
+    return window(keys, maxBytes, this::begin).run().toCompletableFuture();
+  }
+
+  private CompletableFuture<Sized> begin(int place, Duration timeout) {
+    begun.add(new CompletableFuture<>());
+    return begun.get(place);
   }
 
   private KeyWindow<Sized> window(int keys, long maxBytes, KeyWindow.Request<Sized> request) {

@@ -13,6 +13,8 @@ import io.gramme.replica.vnode.protocol.BundleProtocol.PerformPart;
 import io.gramme.replica.vnode.protocol.RangeProtocol.RangeEntry;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Command;
 import io.gramme.replica.vnode.protocol.VnodeProtocol.Reply;
+import io.gramme.request.coordination.ReadOptions;
+import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.service.backup.RecordBatch;
@@ -105,7 +107,8 @@ public final class BulkClients implements Clients {
           random.below(WORK_MILLIS),
           store -> {
             if (kind < 5) put(store, random.any(keys));
-            else if (kind < 7) readBatch(store, keys);
+            else if (kind == 5) readBatch(store, keys);
+            else if (kind == 6) readForClient(store, keys);
             else
               readRange(
                   store,
@@ -150,6 +153,23 @@ public final class BulkClients implements Clients {
                             && check(key, promises, agreed.get(key), "a batch"))
                           world.count(BulkEvent.PROMISED_KEYS_OF_BATCHES, 1);
                     })));
+  }
+
+  /** Its short timeout ends many requests while some keys have their quorum. */
+  private void readForClient(KeyValue store, List<Key> keys) {
+    Map<Key, BulkHistory.Promise> promises = promises();
+    Consumer<Map<Key, ReadOutcome>> onRead =
+        outcomes -> {
+          for (Key key : keys) {
+            if (!outcomes.containsKey(key)) continue;
+            Siblings found =
+                outcomes.get(key) instanceof ReadOutcome.Found it ? it.siblings() : Siblings.NONE;
+            if (check(key, promises, found, "the batch of a client"))
+              world.count(BulkEvent.PROMISED_KEYS_OF_BATCHES, 1);
+          }
+        };
+    ReadOptions options = ReadOptions.defaults(Duration.ofMillis(150));
+    store.bulk(BUCKET, reads -> reads.ofClient(keys, options, later(store, onRead)));
   }
 
   private void readRange(KeyValue store, int partition, Blob after, boolean deletes) {
