@@ -52,9 +52,6 @@ public final class PlaceOrder {
    * @param wanted the number of places with keys that suffices; the result can have more or fewer
    */
   Found find(List<Integer> trees, int wanted) {
-    // A search that continues inside a partition has shown that its bucket is not small.
-    Optional<Found> few = from == 0 ? inRecords(wanted / 2) : Optional.empty();
-    if (few.isPresent()) return few.get();
     for (int budget = 2 * wanted; ; budget = Math.min(MAX_BUDGET, GROWTH * budget)) {
       Found indexed = inIndex(trees, wanted, budget);
       if (indexed.end() == HashPlace.END || indexed.byPlace().size() >= wanted) return indexed;

@@ -199,10 +199,8 @@ class VnodeListingTest {
       Bucket bucket = new Bucket("default", Blob.utf8(wanted.get(0)));
       var found = directory.store(7).keysFrom(0, bucket, Blob.utf8(wanted.get(1)), 10);
       assertThat(found.byPlace()).hasSizeBetween(3, 11);
-      assertThat(found.work()).isLessThan(50);
+      assertThat(found.work()).isLessThan(40);
     }
-    var small = new Bucket("default", Blob.utf8("small"));
-    assertThat(directory.store(7).keysFrom(0, small, Blob.EMPTY, 1_000).work()).isEqualTo(3);
   }
 
   @Test
