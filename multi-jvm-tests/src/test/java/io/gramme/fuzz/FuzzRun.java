@@ -106,7 +106,7 @@ public record FuzzRun(
     return switch (protocol) {
       case HTTP -> new HttpSender(random, path, counts);
       case PB -> new FrameSender(random, counts);
-      case REDIS, REDIS_SERVER, CASSANDRA ->
+      case REDIS, REDIS_SERVER, CASSANDRA, ETCD ->
           throw new IllegalStateException("no sender for " + protocol);
     };
   }

@@ -91,7 +91,7 @@ final class WrittenValues {
         switch (protocol) {
           case HTTP -> putOverHttp(port, number);
           case PB -> putAsFrame(port, number);
-          case REDIS, REDIS_SERVER, CASSANDRA ->
+          case REDIS, REDIS_SERVER, CASSANDRA, ETCD ->
               throw new IllegalArgumentException("no write for " + protocol);
         };
     slowestNanos.accumulate(System.nanoTime() - start);
