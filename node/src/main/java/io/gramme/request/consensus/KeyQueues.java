@@ -33,8 +33,8 @@ final class KeyQueues {
 
     /**
      * @param endNanos end of the request, by the monotonic clock
-     * @param onTurn runs when the place gets the key or an {@link #outcome}, or is released, in
-     *     the thread of another request; it must not block
+     * @param onTurn runs when the place gets the key or an {@link #outcome}, or is released, in the
+     *     thread of another request; it must not block
      */
     Place(Key key, KeyOperation operation, long endNanos, Runnable onTurn) {
       this.key = key;
