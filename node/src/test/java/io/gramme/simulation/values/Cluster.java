@@ -5,10 +5,12 @@ import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.quorum.Quorum;
+import io.gramme.core.quorum.Requirement;
 import io.gramme.core.ring.Stage;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOptions.Flag;
 import io.gramme.request.coordination.WriteOptions;
+import io.gramme.request.coordination.WritePlan;
 import io.gramme.simulation.Machine;
 import io.gramme.simulation.PlantedFault;
 import io.gramme.simulation.World;
@@ -31,6 +33,7 @@ final class Cluster {
   final Availability availability;
   final Declarer declarer;
 
+  private final Map<Integer, Integer> lowestReplicas = new HashMap<>();
   private final Map<Key, Item> items = new HashMap<>();
 
   /** The number of faults after which a replica has lacked synced writes. */
@@ -125,8 +128,23 @@ final class Cluster {
         Quorum.of(read), Quorum.DEFAULT, Quorum.DEFAULT, Flag.FALSE, Flag.TRUE, Client.TIMEOUT);
   }
 
+  /**
+   * The disks that a write needs. A client chooses no {@code w} above the {@code n_val} of its
+   * node, and that can rise while a delete reads.
+   */
+  int requiredOf(Item item, WritePlan plan) {
+    int usual = Math.min(plan.replicas().replicas(), item.settings().write());
+    int planned =
+        plan.needs().stream()
+            .filter(it -> it.requirement() == Requirement.W)
+            .mapToInt(it -> it.required())
+            .sum();
+    return Math.min(usual, Math.max(planned, lowestReplicas.getOrDefault(item.number(), usual)));
+  }
+
   WriteOptions writing(Item item, Machine at, WriteIdentity identity, Duration queued) {
     int replicas = at.catalog().replicasOf(item.key().bucket());
+    lowestReplicas.merge(item.number(), replicas, Math::min);
     return new WriteOptions(
         Quorum.of(Math.min(replicas, item.settings().write())),
         Quorum.DEFAULT,

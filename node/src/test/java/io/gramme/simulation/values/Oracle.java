@@ -82,7 +82,7 @@ final class Oracle {
         held(history, world.members.all())
             .without(history.endangered())
             .and(inRecords(history, cluster.replicasOf(item)));
-    int required = Math.min(plan.replicas().replicas(), item.settings().write());
+    int required = cluster.requiredOf(item, plan);
     history.acknowledge(request, written, held, plan.durability(), required, plan.syncedReplicas());
     if (!history.acknowledged().equals(before))
       cluster.count(item, 1, ValueEvent.ACKNOWLEDGED_WRITES, ValueEvent.WRITES_DURING_MOVES);
