@@ -1,5 +1,6 @@
 package io.gramme.service.bulk;
 
+import com.google.common.collect.Maps;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.cluster.buckets.FilledReplicas;
@@ -132,13 +133,13 @@ public final class BulkReads {
    */
   public Coordinators.Run ofClient(
       List<Key> keys, ReadOptions options, Consumer<Map<Key, ReadOutcome>> callback) {
-    return ofStoredKeys(
+    return ofAgreed(
         keys,
         options.timeout(),
         stored -> {
           Map<Key, ReadOutcome> outcomes = HashMap.newHashMap(stored.size());
-          stored.forEach((key, siblings) ->
-              outcomeOf(key, siblings, options).ifPresent(it -> outcomes.put(key, it)));
+          stored.forEach((key, first) ->
+              outcomeOf(key, first, options).ifPresent(it -> outcomes.put(key, it)));
           callback.accept(outcomes);
         });
   }
@@ -156,22 +157,26 @@ public final class BulkReads {
     return Optional.of(plan).filter(it -> it.awaited().isNone());
   }
 
-  private Optional<ReadOutcome> outcomeOf(Key key, Siblings stored, ReadOptions options) {
+  private Optional<ReadOutcome> outcomeOf(Key key, KeyRead first, ReadOptions options) {
+    Siblings stored = first.siblings();
     Optional<ReadPlan> plan = planOf(key, options);
     if (stored.isEmpty())
       return plan.filter(it -> it.notfoundOk() || it.basicQuorum())
           .map(any -> new ReadOutcome.NotFound());
-    return plan.map(any -> ReadOutcome.Found.of(stored, reconciliation, "", List.of()))
+    return plan.map(
+            any -> ReadOutcome.Found.of(stored, reconciliation, first.from().value(), List.of()))
         .map(found -> OldCounters.asValue(key, found.asOf(node.time().getAsLong())));
   }
 
   /** The same as {@link #ofKeys}, with the versions as the replicas store them. */
   Coordinators.Run ofStoredKeys(List<Key> keys, Consumer<Map<Key, Siblings>> callback) {
-    return ofStoredKeys(keys, TIMEOUT, callback);
+    return ofAgreed(
+        keys, TIMEOUT, it -> callback.accept(Maps.transformValues(it, KeyRead::siblings)));
   }
 
-  private Coordinators.Run ofStoredKeys(
-      List<Key> keys, Duration timeout, Consumer<Map<Key, Siblings>> callback) {
+  /** The callback receives the first response of each quorum that agrees. */
+  private Coordinators.Run ofAgreed(
+      List<Key> keys, Duration timeout, Consumer<Map<Key, KeyRead>> callback) {
     int[] partitions = keys.stream().mapToInt(node.ring()::partitionOf).toArray();
     Map<Integer, ReplicaSet> byPartition = new HashMap<>();
     List<ReplicaSet> replicas = new ArrayList<>();
@@ -195,14 +200,14 @@ public final class BulkReads {
         responses -> callback.accept(agreed(keys, responses)));
   }
 
-  private Map<Key, Siblings> agreed(List<Key> keys, List<List<Reply>> responses) {
-    Map<Key, Siblings> agreed = new HashMap<>();
+  private Map<Key, KeyRead> agreed(List<Key> keys, List<List<Reply>> responses) {
+    Map<Key, KeyRead> agreed = new HashMap<>();
     for (int part = 0; part < keys.size(); part++) {
       List<Reply> copies = responses.get(part);
       if (copies.isEmpty() || !(copies.get(0) instanceof KeyRead first)) continue;
       Predicate<Reply> isEqual =
           it -> it instanceof KeyRead other && other.siblings().equals(first.siblings());
-      if (copies.stream().allMatch(isEqual)) agreed.put(keys.get(part), first.siblings());
+      if (copies.stream().allMatch(isEqual)) agreed.put(keys.get(part), first);
     }
     return agreed;
   }
