@@ -15,6 +15,7 @@ import io.gramme.service.backup.ConditionalWrites;
 import io.gramme.service.backup.RecordImport;
 import io.gramme.service.bulk.BulkRecords;
 import io.gramme.service.bulk.CoordinatedBulk;
+import io.gramme.service.data.AwaitedRequests;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.data.CoordinatedKeyValue;
 import io.gramme.service.data.GossipedBuckets;
@@ -70,6 +71,7 @@ final class ServiceFactory {
   private final DataDirectory directory;
   private final Node.PeerClients peerClients;
   private final Scheduler scheduler;
+  private final AwaitedRequests awaited;
   private final Executor blocking;
   private final NodeRefs<VnodeProtocol.Command> vnodes;
   private final Installation installation = Launcher.installation();
@@ -91,12 +93,18 @@ final class ServiceFactory {
     directory = node.directory();
     peerClients = node.peerClients();
     scheduler = system.scheduler();
+    awaited = new AwaitedRequests(system);
     vnodes = NodeRefs.of(Vnodes.PATH, system, directory.nodeId(), actors.vnodes());
   }
 
   KeyValue keyValue() {
     return new CoordinatedKeyValue(
-        view, actors.coordinators(), actors.consensus(), system, node.stats(), peerClients.clock());
+        view,
+        actors.coordinators(),
+        actors.consensus(),
+        awaited,
+        node.stats(),
+        peerClients.clock());
   }
 
   Buckets buckets() {
@@ -193,6 +201,7 @@ final class ServiceFactory {
         new RecordImport(
                 view,
                 actors.coordinators(),
+                awaited,
                 actors.hints(),
                 actors.admission(),
                 new ConditionalWrites(keyValue())::write,
@@ -203,7 +212,13 @@ final class ServiceFactory {
 
   BulkRecords bulk(Backups imports) {
     return new CoordinatedBulk(
-        directory.nodeId(), view, actors.coordinators(), imports, keyValue(), node.stats());
+        directory.nodeId(),
+        view,
+        actors.coordinators(),
+        awaited,
+        imports,
+        keyValue(),
+        node.stats());
   }
 
   Admin admin() {

@@ -40,9 +40,6 @@ public final class RecordsResource {
   /** A page ends with the record that reaches this size. */
   private static final long PAGE_BYTES = 1 << 20;
 
-  /** Fewer keys are usually large ones, which a bulk read would leave to their own reads. */
-  private static final int MIN_BULK_KEYS = 8;
-
   private final KeyValue store;
   private final BulkRecords bulk;
   private final Admin admin;
@@ -84,7 +81,8 @@ public final class RecordsResource {
       List<Key> keys = requested.subList(0, Math.min(requested.size(), RecordBatch.MAX_ITEMS));
       ReadOptions options = optionsFor(path.toBucket());
       long nowMillis = store.nowMillis();
-      if (keys.size() < MIN_BULK_KEYS) return read(request, keys, options, Map.of(), nowMillis);
+      if (keys.size() < BulkRecords.MIN_KEYS)
+        return read(request, keys, options, Map.of(), nowMillis);
       return new DeferredResponse.LaterAny(
           (confirms(request) ? bulk.readConfirmed(keys) : bulk.read(keys))
               .thenApply(agreed -> read(request, keys, options, agreed, nowMillis)));

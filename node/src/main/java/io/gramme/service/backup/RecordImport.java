@@ -15,6 +15,7 @@ import io.gramme.request.coordination.Trace;
 import io.gramme.request.coordination.running.Coordinators;
 import io.gramme.service.AdminResult;
 import io.gramme.service.NodeView;
+import io.gramme.service.data.AwaitedRequests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,7 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
  *
  * @param view holds the ring, the buckets and the peers
  * @param coordinators run the merges of a batch as one request
+ * @param awaited ends a request that its coordinator loses
  * @param hints ref of this node's hints, which record range repairs
  * @param admission grants slices for background work
  * @param rounds implements {@link ConditionalWrites#write}
@@ -48,6 +50,7 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
 public record RecordImport(
     NodeView view,
     ActorRef<Coordinators.Command> coordinators,
+    AwaitedRequests awaited,
     ActorRef<HintProtocol.Command> hints,
     ActorRef<Admission.Command> admission,
     BiFunction<RecordBatch, Duration, CompletionStage<List<Optional<Refusal>>>> rounds,
@@ -122,17 +125,21 @@ public record RecordImport(
   /** The request counts no bytes, because the port has reserved those of the batch or range. */
   private CompletionStage<AdminResult> all(
       List<PendingRecord> records, boolean isConfirmation, Duration timeout) {
-    CompletableFuture<AdminResult> result = new CompletableFuture<>();
-    Runnable onEnded = () -> result.complete(result(records, isConfirmation));
-    coordinators.tell(
-        new Coordinators.Run(
-            timeout,
-            0,
-            Trace.NONE,
-            (host, request) ->
-                new ImportCoordinator(host, request, records, isConfirmation, onEnded),
-            why -> result.complete(new AdminResult.NoAnswer("this node, which is overloaded,"))));
-    return result;
+    return awaited.ask(
+        timeout,
+        new AdminResult.NoAnswer("this node"),
+        replyTo -> {
+          Runnable onEnded = () -> replyTo.accept(result(records, isConfirmation));
+          coordinators.tell(
+              new Coordinators.Run(
+                  timeout,
+                  0,
+                  Trace.NONE,
+                  (host, request) ->
+                      new ImportCoordinator(host, request, records, isConfirmation, onEnded),
+                  why ->
+                      replyTo.accept(new AdminResult.NoAnswer("this node, which is overloaded,"))));
+        });
   }
 
   private AdminResult result(List<PendingRecord> records, boolean isConfirmation) {

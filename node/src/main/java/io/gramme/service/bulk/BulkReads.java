@@ -53,7 +53,7 @@ import java.util.function.Predicate;
  */
 public final class BulkReads {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** An export holds two ranges of each partition, which have twice this size together. */
   private static final int BYTES_OF_ALL_RANGES = 16 << 20;

@@ -19,6 +19,9 @@ import java.util.concurrent.CompletionStage;
  */
 public interface BulkRecords {
 
+  /** Fewer keys share too little for a bulk read, and are often too large for one. */
+  int MIN_KEYS = 8;
+
   /**
    * The place at which a range begins.
    *

@@ -16,9 +16,6 @@ import java.util.function.Consumer;
  */
 final class ClientReads {
 
-  /** Fewer keys share too little. */
-  static final int MIN_KEYS = 8;
-
   /** So many records fit into a bundle at the largest size that a bulk read returns. */
   static final int SLICE_KEYS = 128;
 
@@ -52,7 +49,7 @@ final class ClientReads {
   }
 
   CompletionStage<AgreedReads> run(List<Key> keys) {
-    if (keys.size() >= MIN_KEYS && reads.satisfies(keys.getFirst(), ofSlice))
+    if (keys.size() >= BulkRecords.MIN_KEYS && reads.satisfies(keys.getFirst(), ofSlice))
       read(keys, AgreedReads.NONE);
     else result.complete(AgreedReads.NONE);
     return result;
@@ -75,7 +72,7 @@ final class ClientReads {
               }
               AgreedReads all = before.with(outcomes);
               boolean continues =
-                  rest.size() >= MIN_KEYS
+                  rest.size() >= BulkRecords.MIN_KEYS
                       && outcomes.size() > slice.size() / 2
                       && all.bytes() < MAX_BYTES
                       && nowNanos - lastBeginNanos < 0;

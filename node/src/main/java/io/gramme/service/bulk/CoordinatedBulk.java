@@ -18,6 +18,7 @@ import io.gramme.service.NodeView;
 import io.gramme.service.backup.Backups;
 import io.gramme.service.backup.BatchTerms;
 import io.gramme.service.backup.RecordBatch;
+import io.gramme.service.data.AwaitedRequests;
 import io.gramme.service.data.KeyValue;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -31,6 +32,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -58,6 +61,7 @@ public final class CoordinatedBulk implements BulkRecords {
   private final NodeId self;
   private final NodeView view;
   private final ActorRef<Coordinators.Command> coordinators;
+  private final AwaitedRequests awaited;
   private final Backups imports;
   private final NodeStats stats;
   private final ChosenDeletes chosenDeletes;
@@ -67,6 +71,7 @@ public final class CoordinatedBulk implements BulkRecords {
       NodeId self,
       NodeView view,
       ActorRef<Coordinators.Command> coordinators,
+      AwaitedRequests awaited,
       Backups imports,
       KeyValue store,
       NodeStats stats) {
@@ -77,6 +82,7 @@ public final class CoordinatedBulk implements BulkRecords {
     this.self = self;
     this.view = view;
     this.coordinators = coordinators;
+    this.awaited = awaited;
     this.imports = imports;
   }
 
@@ -90,12 +96,8 @@ public final class CoordinatedBulk implements BulkRecords {
 
   @Override
   public CompletionStage<Map<Key, Siblings>> read(List<Key> keys) {
-    CompletableFuture<Map<Key, Siblings>> result = new CompletableFuture<>();
-    reads(keys.get(0).bucket())
-        .ifPresentOrElse(
-            it -> coordinators.tell(it.ofKeys(keys, result::complete)),
-            () -> result.complete(Map.of()));
-    return result;
+    return ask(
+        Map.of(), replyTo -> reads(keys.get(0).bucket()).map(it -> it.ofKeys(keys, replyTo)));
   }
 
   @Override
@@ -103,8 +105,11 @@ public final class CoordinatedBulk implements BulkRecords {
     Optional<BulkReads> reads = keys.stream().findFirst().flatMap(it -> reads(it.bucket()));
     if (reads.isEmpty()) return CompletableFuture.completedStage(AgreedReads.NONE);
     Duration overdue = view.lateness().overdueAfter(Lateness.Work.READ, nearestFirst());
-    return new ClientReads(reads.get(), coordinators::tell, stats.reads(), options, overdue)
-        .run(keys);
+    var slices = new ClientReads(reads.get(), coordinators::tell, stats.reads(), options, overdue);
+    return awaited.ask(
+        options.timeout().dividedBy(2),
+        AgreedReads.NONE,
+        replyTo -> slices.run(keys).thenAccept(replyTo));
   }
 
   @Override
@@ -112,8 +117,8 @@ public final class CoordinatedBulk implements BulkRecords {
     long readMillis = view.nowMillis();
     Optional<BulkReads> reads = reads(keys.get(0).bucket());
     if (reads.isEmpty()) return CompletableFuture.completedStage(Map.of());
-    CompletableFuture<Map<Key, Siblings>> agreed = new CompletableFuture<>();
-    coordinators.tell(reads.get().ofStoredKeys(keys, agreed::complete));
+    CompletionStage<Map<Key, Siblings>> agreed =
+        ask(Map.of(), replyTo -> reads.map(it -> it.ofStoredKeys(keys, replyTo)));
     return agreed.thenCompose(stored -> {
       List<RecordBatch.Item> items = new ArrayList<>();
       stored.forEach((key, siblings) -> {
@@ -140,12 +145,13 @@ public final class CoordinatedBulk implements BulkRecords {
   @Override
   public CompletionStage<Optional<Range>> confirmDeletes(Start start) {
     long readMillis = view.nowMillis();
-    CompletableFuture<Optional<RangeDeletes>> read = new CompletableFuture<>();
-    rangeSituation(start)
-        .flatMap(it -> BulkReads.ofAnyType(it, start.bucket()))
-        .ifPresentOrElse(
-            it -> coordinators.tell(it.ofDeletes(start.partition(), start.after(), read::complete)),
-            () -> read.complete(Optional.empty()));
+    CompletionStage<Optional<RangeDeletes>> read =
+        ask(
+            Optional.empty(),
+            replyTo ->
+                rangeSituation(start)
+                    .flatMap(it -> BulkReads.ofAnyType(it, start.bucket()))
+                    .map(it -> it.ofDeletes(start.partition(), start.after(), replyTo)));
     return read.thenCompose(range ->
         range
             .map(it ->
@@ -175,17 +181,13 @@ public final class CoordinatedBulk implements BulkRecords {
   }
 
   private CompletionStage<Optional<Range>> read(Start start, Predicate<BulkReads> isSuitable) {
-    CompletableFuture<Optional<Range>> result = new CompletableFuture<>();
-    rangeSituation(start)
-        .flatMap(it -> BulkReads.of(it, start.bucket()))
-        .filter(it -> it.rangeBytes() > 0 && isSuitable.test(it))
-        .ifPresentOrElse(
-            it ->
-                coordinators.tell(
-                    it.ofRange(
-                        start.partition(), start.after(), it.rangeBytes(), result::complete)),
-            () -> result.complete(Optional.empty()));
-    return result;
+    return ask(
+        Optional.empty(),
+        replyTo ->
+            rangeSituation(start)
+                .flatMap(it -> BulkReads.of(it, start.bucket()))
+                .filter(it -> it.rangeBytes() > 0 && isSuitable.test(it))
+                .map(it -> it.ofRange(start.partition(), start.after(), it.rangeBytes(), replyTo)));
   }
 
   @Override
@@ -236,7 +238,7 @@ public final class CoordinatedBulk implements BulkRecords {
           Optional.of(page.page()).filter(any -> asks.isEmpty() || page.hasAdvanced()));
     Optional<BulkReads.Situation> node = situation();
     List<CompletableFuture<Optional<Slice>>> slices =
-        asks.stream().map(ask -> slice(node, walk, ask)).toList();
+        asks.stream().map(ask -> slice(node, walk, ask).toCompletableFuture()).toList();
     return CompletableFuture.allOf(slices.toArray(CompletableFuture[]::new))
         .thenCompose(all ->
             page.onRead(slices.stream().map(CompletableFuture::join).toList())
@@ -245,12 +247,24 @@ public final class CoordinatedBulk implements BulkRecords {
                     .thenComposeAsync(same -> fill(same, walk, lastNanos), AFTER_PAUSE));
   }
 
-  private CompletableFuture<Optional<Slice>> slice(
-      Optional<BulkReads.Situation> node, Walk walk, CursorPage.Ask ask) {
-    CompletableFuture<Optional<Slice>> slice = new CompletableFuture<>();
-    node.flatMap(it -> BulkReads.ofSlice(it, walk, ask, slice::complete))
-        .ifPresentOrElse(coordinators::tell, () -> slice.complete(Optional.empty()));
-    return slice;
+  private CompletionStage<Optional<Slice>> slice(
+      Optional<BulkReads.Situation> node, Walk walk, CursorPage.Ask part) {
+    return ask(
+        Optional.empty(),
+        replyTo -> node.flatMap(it -> BulkReads.ofSlice(it, walk, part, replyTo)));
+  }
+
+  /**
+   * @param none the result if there is no request, or if its coordinator loses it
+   * @param request receives the callback for the result
+   */
+  private <T> CompletionStage<T> ask(
+      T none, Function<Consumer<T>, Optional<Coordinators.Run>> request) {
+    return awaited.ask(
+        BulkReads.TIMEOUT,
+        none,
+        replyTo ->
+            request.apply(replyTo).ifPresentOrElse(coordinators::tell, () -> replyTo.accept(none)));
   }
 
   private Optional<BulkReads> reads(Bucket bucket) {

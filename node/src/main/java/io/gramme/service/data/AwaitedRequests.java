@@ -15,7 +15,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * <p>One timer checks all requests twice a second. With a timer for each request, the scheduler of
  * a busy node would hold a hundred thousand timers of completed requests.
  */
-final class AwaitedRequests {
+public final class AwaitedRequests {
 
   private static final Duration CHECK_EVERY = Duration.ofMillis(500);
 
@@ -33,7 +33,7 @@ final class AwaitedRequests {
    */
   private record Awaited(long untilNanos, Runnable onTimeout) {}
 
-  AwaitedRequests(ActorSystem<?> system) {
+  public AwaitedRequests(ActorSystem<?> system) {
     system
         .scheduler()
         .scheduleWithFixedDelay(
@@ -47,7 +47,7 @@ final class AwaitedRequests {
    * @param ifLost the outcome if the coordinator has not responded shortly after the timeout
    * @param send receives the callback for the outcome
    */
-  <T> CompletionStage<T> ask(Duration timeout, T ifLost, Consumer<Consumer<T>> send) {
+  public <T> CompletionStage<T> ask(Duration timeout, T ifLost, Consumer<Consumer<T>> send) {
     CompletableFuture<T> answer = new CompletableFuture<>();
     long untilNanos = System.nanoTime() + timeout.plus(GRACE).toNanos();
     Awaited request = new Awaited(untilNanos, () -> answer.complete(ifLost));

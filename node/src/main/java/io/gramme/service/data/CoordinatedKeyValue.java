@@ -46,7 +46,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
  * Plans each request and sends it to a coordinator. A value that has expired by the time of the
@@ -75,7 +74,7 @@ public final class CoordinatedKeyValue implements KeyValue {
       NodeView view,
       ActorRef<Coordinators.Command> coordinators,
       ConsensusRequests consensus,
-      ActorSystem<?> system,
+      AwaitedRequests awaited,
       NodeStats stats,
       LongSupplier wallMillis) {
     this.view = view;
@@ -83,7 +82,7 @@ public final class CoordinatedKeyValue implements KeyValue {
     this.coordinators = coordinators;
     this.consensus = consensus;
     this.figures = new RequestFigures(stats);
-    this.awaited = new AwaitedRequests(system);
+    this.awaited = awaited;
     this.stats = stats;
     this.wallMillis = wallMillis;
     this.isMeasured = true;

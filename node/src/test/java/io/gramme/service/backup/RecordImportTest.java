@@ -48,6 +48,7 @@ import io.gramme.request.coordination.running.Coordinators;
 import io.gramme.service.AdminResult;
 import io.gramme.service.NodeView;
 import io.gramme.service.TestViews;
+import io.gramme.service.data.AwaitedRequests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -93,6 +94,7 @@ class RecordImportTest {
       new RecordImport(
           view,
           coordinators(),
+          new AwaitedRequests(kit.system()),
           hints.ref(),
           admission.ref(),
           (batch, timeout) -> rounds,

@@ -173,6 +173,6 @@ class ConsistentKeyValueTest {
     var limits = new ConsensusLimits(LONG, LONG, LONG, 5, 9, 9, 999);
     var consensus = new ConsensusRequests(ANN, limits, host, stats);
     return new CoordinatedKeyValue(
-        view, coordinators, consensus, KIT.system(), stats, () -> NOW + 1);
+        view, coordinators, consensus, new AwaitedRequests(KIT.system()), stats, () -> NOW + 1);
   }
 }

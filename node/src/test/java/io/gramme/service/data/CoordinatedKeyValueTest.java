@@ -75,7 +75,7 @@ class CoordinatedKeyValueTest {
               new TestConsensusHost(
                   List.of(ANN), coordinators.ref()::tell, message -> {}, () -> NOW),
               stats),
-          kit.system(),
+          new AwaitedRequests(kit.system()),
           stats,
           () -> NOW);
 
