@@ -56,6 +56,8 @@ launcher_flags() {
   JVM_FLAGS+=("${INLINING[@]}")
   # By default, a small heap has regions of 1 MiB. A value of 1 MiB then takes two whole regions.
   JVM_FLAGS+=(-XX:G1HeapRegionSize=4m)
+  # glibc would keep the small blocks that large values displace from the engine's cache; docs/develop/decisions/0047.
+  JVM_FLAGS+=(-XX:TrimNativeHeapInterval=1000)
   # The processor then translates fewer addresses; docs/develop/decisions/0026.
   if grep -qsE '\[(always|madvise)\]' /sys/kernel/mm/transparent_hugepage/enabled; then
     JVM_FLAGS+=(-XX:+UseTransparentHugePages)

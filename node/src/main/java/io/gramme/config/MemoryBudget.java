@@ -34,7 +34,7 @@ public record MemoryBudget(
 
   /**
    * Classes, compiled code, the compiler's work, libraries, stacks, buffers of sockets, and the
-   * databases of hints and journal. docs/develop/decisions/0047 has the measurement.
+   * databases of hints and journal. docs/reference/performance.md has the measured peaks.
    */
   private static final long JVM_BYTES = 224 * MEBIBYTE;
 
