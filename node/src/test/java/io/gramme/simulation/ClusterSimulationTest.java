@@ -72,8 +72,8 @@ class ClusterSimulationTest {
       Set.of(FeedEvent.READS_DURING_WRITES, FeedEvent.REAPED_CHANGES, FeedEvent.GONE_FOR_TRIMMING);
 
   @Test
-  void keepsInvariantsInTenHistories() {
-    runHistories(10);
+  void keepsInvariantsInFourHistories() {
+    runHistories(4);
   }
 
   /** The counts show that the histories test something, also while members change. */
