@@ -202,22 +202,20 @@ class PropertiesTest {
   }
 
   @Test
-  void storesMoreReplicasThanTheRingHasWithAWarning() {
+  void warnsOnlyOfTheChangeToMoreReplicasThanTheRingHas() {
     String four = "{\"props\":{\"n_val\":4}}";
     String bucket = "/types/wide/buckets/b/props";
-    String warning = "n_val 4 is above the ring's N of 3";
+    String warning = "after a change of n_val";
     String create = "POST /types/wide HTTP/1.1\nContent-Type: application/json\n\n";
-    assertThat(server.send(create + four).header(WARNING)).startsWith(warning);
+    assertThat(server.send(create + four).find(WARNING)).isEmpty();
     assertThat(change("/types/wide/props", four).find(WARNING)).as("unchanged").isEmpty();
     assertThat(change("/types/wide/props", four.replace('4', '3')).header(WARNING))
-        .startsWith("after a change of n_val");
+        .startsWith(warning);
     assertThat(change("/types/wide/props", four).header(WARNING)).startsWith(warning);
     assertThat(change(bucket, "{\"props\":{\"r\":1}}").header(WARNING))
         .startsWith("r + w does not exceed n_val");
     assertThat(change(bucket, "{\"props\":{\"w\":1}}").header(WARNING))
         .endsWith("lost with that node's disk");
-    assertThat(change(bucket, four.replace('4', '3')).header(WARNING)).doesNotContain("above");
-    assertThat(server.send("DELETE " + bucket + " HTTP/1.1").header(WARNING)).startsWith(warning);
     assertThat(change("/buckets/wide/props", four).header(WARNING)).startsWith(warning);
     assertThat(props("/buckets/wide/props")).contains("\"n_val\":4");
   }

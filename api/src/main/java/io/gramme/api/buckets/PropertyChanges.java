@@ -25,7 +25,6 @@ import io.gramme.core.model.RequestFailure;
 import io.gramme.service.bulk.BulkRecords;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.listing.Listing;
-import io.gramme.service.ring.ExtraReplicas;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -102,7 +101,7 @@ public record PropertyChanges(Buckets buckets, Listing listing, BulkRecords bulk
   public CompletionStage<PropertyOutcome> reset(Bucket bucket, boolean isForced) {
     BucketProperties before = buckets.of(bucket).orElseThrow();
     BucketProperties after = buckets.ofType(bucket.type()).orElseThrow();
-    List<String> losses = losses(before, after, false);
+    List<String> losses = losses(before, after);
     losses.addAll(new QuorumPrices(before, after, false).sentences());
     if (after.durability() != before.durability()) crashLoss(after).ifPresent(losses::add);
     return warned(
@@ -286,7 +285,7 @@ public record PropertyChanges(Buckets buckets, Listing listing, BulkRecords bulk
   }
 
   /** A sentence for each function or guarantee that a change ends. */
-  private List<String> losses(BucketProperties before, BucketProperties after, boolean isNew) {
+  private List<String> losses(BucketProperties before, BucketProperties after) {
     List<String> losses = new ArrayList<>();
     if (before.hasFeed() && !after.hasFeed()) losses.add(FEED_ENDS);
     for (IndexName index : before.indexes().fields().keySet())
@@ -295,8 +294,6 @@ public record PropertyChanges(Buckets buckets, Listing listing, BulkRecords bulk
             "the index "
                 + new Excerpt(index.bytes().text())
                 + " is removed, and its queries no longer find values by their field");
-    if (isNew || after.replicas() != before.replicas())
-      new ExtraReplicas(buckets.ringReplicas()).ofProperty(after.replicas()).ifPresent(losses::add);
     unreachableQuorums(after).ifPresent(losses::add);
     return losses;
   }
@@ -334,7 +331,7 @@ public record PropertyChanges(Buckets buckets, Listing listing, BulkRecords bulk
 
   private List<String> warnings(
       PropertyChange change, BucketProperties before, BucketProperties after, boolean isNew) {
-    List<String> warnings = losses(before, after, isNew);
+    List<String> warnings = losses(before, after);
     if (!change.isCopy()) warnings.addAll(new QuorumPrices(before, after, isNew).sentences());
     if (change.values().containsKey(BucketProperties.DURABILITY))
       crashLoss(after).ifPresent(warnings::add);
