@@ -17,7 +17,8 @@ import java.util.stream.IntStream;
 
 /**
  * A client that writes new keys, deletes its oldest ones and counts, and records what the ring has
- * acknowledged. Only {@link #awaitMore} may be called before {@link #close}.
+ * acknowledged. Only {@link #awaitMore} and {@link #stopDeleting} may be called before {@link
+ * #close}.
  */
 final class EntranceClient implements AutoCloseable {
 
@@ -32,6 +33,7 @@ final class EntranceClient implements AutoCloseable {
   private final AtomicInteger successes = new AtomicInteger();
   private final Repetition thread;
   private volatile String lastFailure = "none";
+  private volatile boolean deletes = true;
   private int steps;
   private long sentIncrements;
   private long acknowledgedIncrements;
@@ -50,7 +52,7 @@ final class EntranceClient implements AutoCloseable {
       stored.add(keys);
       successes.incrementAndGet();
     }
-    if (++steps % 2 == 0 && !stored.isEmpty()) {
+    if (++steps % 2 == 0 && deletes && !stored.isEmpty()) {
       List<String> oldest = stored.remove();
       if (succeeds(() -> entrance.delete(oldest))) deleted.addAll(oldest);
     }
@@ -68,6 +70,11 @@ final class EntranceClient implements AutoCloseable {
       lastFailure = e.toString();
       return false;
     }
+  }
+
+  /** A key is no longer checked as written once its delete is sent, even if that fails. */
+  void stopDeleting() {
+    deletes = false;
   }
 
   /** Waits for more acknowledged requests with new keys. */

@@ -79,6 +79,7 @@ final class PowerLoss implements AutoCloseable {
     ring.all().forEach(node -> node.machine().stall());
     Thread.sleep(STALL.toMillis());
     ring.all().forEach(NodeProcess::end);
+    clients.forEach(EntranceClient::stopDeleting);
     SplittableRandom random = new SplittableRandom(1);
     for (int i = 0; i < ENDS.size(); i++) {
       NodeProcess node = ring.node(i + 1);
