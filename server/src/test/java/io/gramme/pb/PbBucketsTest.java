@@ -241,7 +241,7 @@ class PbBucketsTest {
                       warning ->
                           assertThat(warning)
                               .startsWith(
-                                  "Properties of the bucket default/logged stored: n_val 4 is above"),
+                                  "Properties of the bucket default/logged stored: after a change"),
                       audit ->
                           assertThat(audit)
                               .contains("\"pb set bucket\"", "\"outcome\":\"allowed\"")));
