@@ -112,9 +112,25 @@ public final class SecurityResource {
                   ? List.of()
                   : services.nodes().reasonsAgainstLowering();
           return closed.isEmpty()
-              ? services.access().setLevels(next).thenCompose(this::shownAfter)
+              ? services
+                  .access()
+                  .setLevels(next)
+                  .thenCompose(this::shownAfter)
+                  .thenApply(it -> unlessOutweighed(it, step))
               : CompletableFuture.completedStage(new AdminResult.Refused(closed));
         });
+  }
+
+  /**
+   * Of concurrent levels the stricter wins. A node that has caught up with such a change meanwhile
+   * no longer warns that it is behind, so this check follows that of the warning.
+   */
+  private AdminResult unlessOutweighed(AdminResult result, Step step) {
+    SecurityLevels now = services.access().catalog().levels();
+    return result instanceof AdminResult.Done && !step.after(now).equals(now)
+        ? AdminResult.refused(
+            "another command has set other levels meanwhile: check them, and repeat this one")
+        : result;
   }
 
   private CompletionStage<AdminResult> shownAfter(AdminResult result) {

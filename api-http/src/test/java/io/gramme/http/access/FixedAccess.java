@@ -33,6 +33,9 @@ public final class FixedAccess implements Access {
 
   private volatile Status status = Status.KNOWN;
 
+  /** Levels that another node has set, and that merge with each change. */
+  public volatile SecurityLevels concurrent = AccessCatalog.EMPTY.levels();
+
   /** Sets the levels. */
   public void levels(NodeLevel ofNodes, ClientLevel clients, AccessLevel access) {
     nodes = ofNodes;
@@ -169,7 +172,7 @@ public final class FixedAccess implements Access {
 
   @Override
   public CompletionStage<AdminResult> setLevels(SecurityLevels levels) {
-    catalog = new AccessCatalog(levels, new HashMap<>(catalog.users()));
+    catalog = new AccessCatalog(levels.stricter(concurrent), new HashMap<>(catalog.users()));
     return done("levels");
   }
 }
