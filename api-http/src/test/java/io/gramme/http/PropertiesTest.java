@@ -216,6 +216,8 @@ class PropertiesTest {
         .startsWith("r + w does not exceed n_val");
     assertThat(change(bucket, "{\"props\":{\"w\":1}}").header(WARNING))
         .endsWith("lost with that node's disk");
+    assertThat(change(bucket, four.replace('4', '3')).header(WARNING)).doesNotContain("above");
+    assertThat(server.send("DELETE " + bucket + " HTTP/1.1").header(WARNING)).startsWith(warning);
     assertThat(change("/buckets/wide/props", four).header(WARNING)).startsWith(warning);
     assertThat(props("/buckets/wide/props")).contains("\"n_val\":4");
   }
