@@ -5,6 +5,7 @@ import io.gramme.cluster.tls.CertificatePaths;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
@@ -20,6 +21,7 @@ final class Connections {
   private final Map<Boolean, Security> byLocality = new HashMap<>();
   private final IdleConnections idle = new IdleConnections();
   private Optional<Credentials> user = Optional.empty();
+  private List<Long> localFileTimes = List.of();
 
   /**
    * How requests reach a node.
@@ -57,6 +59,10 @@ final class Connections {
    * @param node its client address
    */
   synchronized Security to(String node) {
+    // The local node replaces its files while a command runs: at its enrolment, and in a rotation.
+    List<Long> times = local.map(LocalNode::fileTimes).orElse(List.of());
+    if (!times.equals(localFileTimes)) byLocality.clear();
+    localFileTimes = times;
     boolean isLocal = local.isPresent() && local.get().isAt(node);
     return byLocality.computeIfAbsent(isLocal, key -> isLocal ? toLocal(local.get()) : toOthers());
   }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The node of this host, as its run directory describes it.
@@ -70,7 +71,21 @@ public record LocalNode(
    * node has all permissions itself, so the secret adds none.
    */
   Optional<Credentials> operator() {
-    return data.flatMap(directory -> text(directory.resolve("access").resolve("operator")))
+    return operatorFile()
+        .flatMap(LocalNode::text)
         .map(secret -> new Credentials(User.OPERATOR.name(), secret));
+  }
+
+  private Optional<Path> operatorFile() {
+    return data.map(directory -> directory.resolve("access").resolve("operator"));
+  }
+
+  /** Returns when its certificates and its secret have last changed; 0 for a missing file. */
+  List<Long> fileTimes() {
+    return Stream.concat(
+            certificates.stream().flatMap(it -> Stream.of(it.authorities(), it.certificate())),
+            operatorFile().stream())
+        .map(file -> file.toFile().lastModified())
+        .toList();
   }
 }

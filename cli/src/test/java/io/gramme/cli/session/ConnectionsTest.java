@@ -16,6 +16,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.time.Duration;
@@ -143,6 +144,28 @@ class ConnectionsTest {
     get(client, ann.replace("127.0.0.1", "localhost"));
     get(client, bob);
     assertThat(received).containsExactly(OPERATOR, OPERATOR, "nobody");
+  }
+
+  @Test
+  void followsFilesThatItsNodeReplaces() throws Exception {
+    CertificateAuthority former = new CertificateAuthority(run.resolve("former"));
+    former.create(2);
+    Path trusted = Files.copy(former.trusted().path(), run.resolve("ca.pem"));
+    Files.setLastModifiedTime(trusted, FileTime.fromMillis(1));
+    CertificatePaths usual = CertificatePaths.in(folderOf("ann"));
+    var files = new CertificatePaths(run, usual.key(), usual.certificate(), trusted);
+    String ann = serveAs("ann");
+    var node = new LocalNode(ann, Optional.of(files), Optional.of(run.resolve("data")));
+    NodeClient client = client(Optional.of(node), ConnectionOptions.NONE);
+    assertThatThrownBy(() -> get(client, ann)).hasMessageContaining("no trusted CA");
+
+    Files.write(trusted, Files.readAllBytes(usual.authorities()));
+    get(client, ann);
+    Path secret = Files.writeString(run.resolve("data/access/operator"), "new\n");
+    Files.setLastModifiedTime(secret, FileTime.fromMillis(1));
+    get(client, ann);
+
+    assertThat(received).containsExactly(OPERATOR, new Credentials("operator", "new").header());
   }
 
   @Test
