@@ -23,6 +23,14 @@ public sealed interface AccessChange {
     return false;
   }
 
+  /**
+   * Why the stored change does not apply in a catalog that has merged concurrent changes. The
+   * stricter one wins, so a change that takes a right always applies.
+   */
+  default Optional<Refused> lossIn(AccessCatalog merged) {
+    return Optional.empty();
+  }
+
   /** The result of the decision. */
   sealed interface Decision {}
 
@@ -51,6 +59,11 @@ public sealed interface AccessChange {
         return new Refused("there is a user " + user.name() + " already");
       return addition(
           now, key(), EntryValue.of(existing.orElseGet(() -> user.after(now.at(key())))));
+    }
+
+    @Override
+    public Optional<Refused> lossIn(AccessCatalog merged) {
+      return merged.user(user.name()).filter(User::isConflicting).map(it -> conflicting(it.name()));
     }
   }
 
@@ -91,6 +104,14 @@ public sealed interface AccessChange {
             name + " has " + User.MAX_SECRETS + " secrets already: remove the older one first");
       secrets.add(secret);
       return new Write(key(), EntryValue.of(user.get().withSecrets(secrets)));
+    }
+
+    @Override
+    public Optional<Refused> lossIn(AccessCatalog merged) {
+      return merged
+          .user(name)
+          .filter(it -> !it.secrets().contains(secret))
+          .map(_ -> overtaken("secrets", name, "this secret is not valid"));
     }
   }
 
@@ -139,6 +160,15 @@ public sealed interface AccessChange {
       all.addAll(permissions);
       return addition(now, key(), EntryValue.of(new Grant(user.get().id(), all)));
     }
+
+    @Override
+    public Optional<Refused> lossIn(AccessCatalog merged) {
+      return merged
+          .user(name)
+          .filter(it -> !it.grants().getOrDefault(on, Set.of()).containsAll(permissions))
+          .map(_ ->
+              overtaken("grants", name, "this grant does not apply: check them, and repeat it"));
+    }
   }
 
   /** Removes permissions on a scope. */
@@ -182,6 +212,11 @@ public sealed interface AccessChange {
         "removed users and grants take more than "
             + (Totals.MAX_REMOVED_BYTES >> 20)
             + " MiB: a removal frees its room after a day, if all members are reachable and upgraded");
+  }
+
+  private static Refused overtaken(String what, String name, String result) {
+    return new Refused(
+        "another command has changed the %s of %s meanwhile, and %s".formatted(what, name, result));
   }
 
   private static Decision unknown(String name) {

@@ -261,29 +261,13 @@ public final class AccessService implements Access {
             TIMEOUT,
             scheduler)
         .handle((outcome, failure) -> result(outcome, shown))
-        .thenApply(result ->
-            result instanceof AdminResult.Done
-                ? lostLogin(change, success).map(AdminResult::refused).orElse(result)
-                : result);
+        .thenApply(
+            result -> result instanceof AdminResult.Done ? unlessLost(change, result) : result);
   }
 
-  /**
-   * Why a stored login is not valid. A peer sends its own concurrent change before it confirms that
-   * of this node, so the catalog has both.
-   */
-  private Optional<String> lostLogin(AccessChange change, Record success) {
-    if (!(success instanceof ChangedUser changed)) return Optional.empty();
-    Optional<User> user = catalog().user(changed.name());
-    if (change instanceof AccessChange.AddUser)
-      return user.filter(User::isConflicting)
-          .map(it -> AccessChange.conflicting(it.name()).reason());
-    return user.filter(it ->
-            change instanceof AccessChange.AddSecret added
-                && !it.secrets().contains(added.secret()))
-        .map(it ->
-            "another command has changed the secrets of "
-                + it.name()
-                + " meanwhile, and this secret is not valid");
+  /** A peer sends its concurrent change before it confirms that of this node, so both are here. */
+  private AdminResult unlessLost(AccessChange change, AdminResult done) {
+    return change.lossIn(catalog()).map(it -> AdminResult.refused(it.reason())).orElse(done);
   }
 
   /** The result for the operator. There is no outcome after a timeout. */

@@ -160,6 +160,22 @@ class AccessServiceTest {
   }
 
   @Test
+  void reportsGrantOnlyIfItHasSurvivedConcurrentChanges() {
+    publish(shop(List.of()));
+
+    assertThat(granted(Permission.GET)).isInstanceOf(AdminResult.Done.class);
+    assertThat(granted(Permission.DELETE).toString())
+        .contains("another command has changed the grants of shop meanwhile");
+  }
+
+  private AdminResult granted(Permission permission) {
+    GrantScope carts = GrantScope.parse("siblings/carts*").orElseThrow();
+    var result = service.grant("shop", Set.of(permission), carts, ChangeId.NONE);
+    keeper.expectMessageClass(AccessKeeper.Change.class).replyTo().tell(new CatalogKeeper.Done());
+    return now(result);
+  }
+
+  @Test
   void rejectsReservedAndInvalidNames() {
     for (String name : List.of("all", "any", "on", "to", "from", "operator", "", "a:b", "a b"))
       assertThat(now(service.addUser(name, List.of(), Access.NewLogin.NONE, ChangeId.NONE)))
