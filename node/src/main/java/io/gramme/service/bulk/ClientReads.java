@@ -49,8 +49,7 @@ final class ClientReads {
   }
 
   CompletionStage<AgreedReads> run(List<Key> keys) {
-    if (keys.size() >= BulkRecords.MIN_KEYS && reads.satisfies(keys.getFirst(), ofSlice))
-      read(keys, AgreedReads.NONE);
+    if (reads.satisfies(keys.getFirst(), ofSlice)) read(keys, AgreedReads.NONE);
     else result.complete(AgreedReads.NONE);
     return result;
   }

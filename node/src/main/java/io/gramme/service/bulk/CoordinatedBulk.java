@@ -102,7 +102,8 @@ public final class CoordinatedBulk implements BulkRecords {
 
   @Override
   public CompletionStage<AgreedReads> readFor(List<Key> keys, ReadOptions options) {
-    Optional<BulkReads> reads = keys.stream().findFirst().flatMap(it -> reads(it.bucket()));
+    Optional<BulkReads> reads =
+        keys.size() < MIN_KEYS ? Optional.empty() : reads(keys.getFirst().bucket());
     if (reads.isEmpty()) return CompletableFuture.completedStage(AgreedReads.NONE);
     Duration overdue = view.lateness().overdueAfter(Lateness.Work.READ, nearestFirst());
     var slices = new ClientReads(reads.get(), coordinators::tell, stats.reads(), options, overdue);
