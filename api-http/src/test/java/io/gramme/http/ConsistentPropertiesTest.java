@@ -114,6 +114,17 @@ class ConsistentPropertiesTest {
   }
 
   @Test
+  void addsNoFurtherReplicasWhilePartitionsMove() {
+    send("POST /types/wide", "'n_val':5");
+    server.buckets.hasMovingPartitions = true;
+
+    assertThat(send("POST /types/wider", "'n_val':4").status()).isEqualTo(409);
+    assertThat(send("PUT /types/wide/props", "'n_val':6").status()).isEqualTo(409);
+    assertThat(send("PUT /buckets/narrow/props", "'n_val':4").body()).contains("raise n_val after");
+    assertThat(send("PUT /types/wide/props", "'n_val':5,'r':2").status()).isEqualTo(204);
+  }
+
+  @Test
   void keepsRuleForPutsInCopyOfStoredDocument() {
     send(
         "POST /types/copy",

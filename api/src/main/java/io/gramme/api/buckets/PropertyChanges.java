@@ -256,6 +256,10 @@ public record PropertyChanges(Buckets buckets, Listing listing, BulkRecords bulk
       return conflict(
           "a change feed needs a ring of at most %d members, and this one has %d"
               .formatted(ChangeFeeds.MAX_MEMBERS, buckets.members()));
+    // The plan of a ring change fences only the further replicas that it has known.
+    if (after.replicas() > Math.max(before.replicas(), buckets.ringReplicas())
+        && buckets.hasMovingPartitions())
+      return conflict("partitions are moving; raise n_val after the command transfers shows none");
     return warned(
         store.apply(toStore(values, before)), subject, warnings(change, before, after, isNew));
   }

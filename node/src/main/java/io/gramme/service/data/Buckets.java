@@ -104,7 +104,10 @@ public interface Buckets {
   /** Whether a majority may have changed properties without this node. */
   boolean isBehind();
 
-  /** Whether partitions move to new replicas. That prevents the creation of a consistent type. */
+  /**
+   * Whether partitions move to new replicas. That prevents a new consistent type, and an {@code
+   * n_val} that rises above the N of the ring.
+   */
   boolean hasMovingPartitions();
 
   /** The N of the ring, which is that of every consistent type. */
