@@ -22,8 +22,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
  * Asks seeds for the current addresses of members. A node that cannot reach a member at its known
- * address uses this search, because the member may have moved. The {@link RingKeeper} checks each
- * answer.
+ * address uses this search, because the member may have moved. So does a node that has missed a
+ * change of the ring. The {@link RingKeeper} checks each answer.
  */
 final class MemberSearch extends AbstractBehavior<MemberSearch.Command> {
 

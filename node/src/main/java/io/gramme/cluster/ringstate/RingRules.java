@@ -355,6 +355,22 @@ record RingRules(NodeDescriptor self) {
   }
 
   /**
+   * The addresses of the members that answer with a later ring. If that ring has removed this node,
+   * they answer its probes but refuse its gossip, so it has to fetch the ring.
+   */
+  List<String> addressesOfLaterRing(RingState state, Collection<ProbeAnswer> answers) {
+    if (state.ring().isEmpty()) return List.of();
+    Ring ring = state.ring().get();
+    return answers.stream()
+        .filter(it -> it.ringEpoch() > ring.version().epoch())
+        .filter(
+            it -> ring.participants().contains(it.id()) && !state.identity().excludes(it.ring()))
+        .flatMap(it -> state.addresses().of(it.id()).stream())
+        .map(NodeAddress::http)
+        .toList();
+  }
+
+  /**
    * The membership status of this node.
    *
    * @param waiting what a node without a ring waits for, for operators

@@ -1,15 +1,20 @@
 package io.gramme.cluster.ringstate;
 
 import io.gramme.cluster.liveness.Peers;
+import io.gramme.cluster.liveness.ProbeAnswer;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /**
  * Runs the actors that send requests to seeds while they are necessary. A node without a ring
- * searches for one, and a member searches for unreachable members. Not thread-safe.
+ * searches for one, and a member searches for unreachable members and for a later ring. Not
+ * thread-safe.
  */
 final class SeedTasks {
 
@@ -32,11 +37,11 @@ final class SeedTasks {
   }
 
   /** Starts and stops the actors after a change of the ring or of the peers. */
-  void update(RingState state, Peers peers) {
-    searchAt(
-        rules.missesMembers(state, peers)
-            ? rules.searchAddresses(state, dependencies.seeds(), peers)
-            : List.of());
+  void update(RingState state, Peers peers, Collection<ProbeAnswer> answers) {
+    Set<String> addresses = new LinkedHashSet<>(rules.addressesOfLaterRing(state, answers));
+    if (rules.missesMembers(state, peers))
+      addresses.addAll(rules.searchAddresses(state, dependencies.seeds(), peers));
+    searchAt(List.copyOf(addresses));
     boolean isNeeded = state.isBlank() && !dependencies.seeds().isEmpty();
     if (isNeeded == joiner.isPresent()) return;
     joiner.ifPresent(context::stop);

@@ -9,14 +9,19 @@ import static io.gramme.cluster.ringstate.Nodes.descriptor;
 import static io.gramme.cluster.ringstate.Nodes.founded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.cluster.liveness.FormatVersions;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.PeerEndpoints;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.liveness.Peers.Peer;
+import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.cluster.ringstate.RingRules.Accept;
 import io.gramme.cluster.ringstate.RingRules.Decision;
 import io.gramme.cluster.ringstate.RingRules.Refuse;
 import io.gramme.core.model.Member;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.model.ReapMark;
+import io.gramme.core.ring.RingIdentity;
 import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
 import io.gramme.core.ring.plan.Change;
@@ -163,6 +168,41 @@ class RingRulesTest {
   void searchesAtAllAddressesWhileItUsesNoPeer() {
     assertThat(RULES.searchAddresses(STATE, List.of("new:1"), Peers.NONE))
         .containsExactly("new:1", "bob:8098", "cat:8098");
+  }
+
+  @Test
+  void searchesAtMembersThatAnswerWithLaterVersionOfItsRing() {
+    long epoch = STATE.ring().orElseThrow().version().epoch();
+    RingIdentity own = STATE.identity();
+    List<ProbeAnswer> others =
+        List.of(
+            answer(CAT, epoch, own),
+            answer(CAT, epoch + 1, founded(CAT).identity()),
+            answer(DAN, epoch + 1, own));
+    List<ProbeAnswer> later = List.of(answer(BOB, epoch + 1, own));
+
+    assertThat(RULES.addressesOfLaterRing(STATE, later)).containsExactly("bob:8098");
+    assertThat(RULES.addressesOfLaterRing(STATE, others)).isEmpty();
+    assertThat(RULES.addressesOfLaterRing(RingState.BLANK, later)).isEmpty();
+  }
+
+  private static ProbeAnswer answer(NodeId id, long epoch, RingIdentity ring) {
+    return new ProbeAnswer(
+        id,
+        1,
+        "",
+        "",
+        0,
+        "",
+        "",
+        epoch,
+        ring,
+        FormatVersions.OURS,
+        "",
+        Set.of(),
+        ReapMark.NEW,
+        false,
+        0);
   }
 
   @Test
