@@ -223,7 +223,7 @@ public final class RestoreCommand {
   private void report(BackupManifest backup, Path directory) {
     Instant taken = Instant.ofEpochMilli(backup.takenMillis());
     console.line(
-        "%s is the store of %s as of %s, a new incarnation. Start it with that id and its usual options: %s start --data %s --no-wait"
+        "%s is the store of %s as of %s, a new incarnation. Start it with that id and its usual options: %s start --data %s --no-wait, or with the package: systemctl start gramme"
             .formatted(directory, backup.origin().node(), backup.name(), Program.NAME, directory));
     console.line(
         "The backup is from %s, and %s old. Later writes and deletes are missing in it."
