@@ -62,6 +62,7 @@ public record BackupState(
    *
    * @param backup its name
    * @param epoch the epoch of its ring
+   * @param ringId the id of its ring; absent for a ring or a node of a version without one
    * @param bytesKept the size of all its files
    * @param pruned the number of deleted old backups
    * @param repairPending whether the node had lost data, and was not repaired yet
@@ -77,6 +78,7 @@ public record BackupState(
   public record Result(
       Optional<String> backup,
       Optional<Long> epoch,
+      Optional<String> ringId,
       Optional<Long> bytesKept,
       Optional<Long> writesPausedMicros,
       Optional<Long> compactionsPausedMicros,
@@ -89,6 +91,7 @@ public record BackupState(
 
     static final Result NONE =
         new Result(
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),

@@ -58,7 +58,13 @@ final class BackupSteps {
 
   static void backUpOne(Scene scene, String id) {
     scene.world().backups.awaitNextNight(false);
-    scene.world().commands.on(scene.ring().host(id)).run("backup").requireDone();
+    Host host = scene.ring().host(id);
+    scene.world().commands.on(host).run("backup").requireDone();
+    String ring = Response.document(host, "/internal/self").path("ring_id").asText();
+    Fault.require(
+        Response.document(host, "/admin/backups").path("ring_id").asText().equals(ring),
+        "the backup of %s does not name its ring",
+        id);
     scene.world().backups.onBackups(scene.ring(), Night.Form.ONE_MEMBER, List.of(id));
   }
 

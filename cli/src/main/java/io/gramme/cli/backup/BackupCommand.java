@@ -117,6 +117,11 @@ public final class BackupCommand implements RingBackup.Listener {
           "Members still deliver hints, so some writes can be in no backup. Back up again when '"
               + Program.NAME
               + " hints' shows none.");
+    if (run.end() == End.RING_IDS_DIFFER)
+      return fail(
+          "The restored members had not all met, so these backups cannot be restored together. Back up again when '"
+              + Program.NAME
+              + " status --cluster' exits with 0.");
     run.coverage().ifPresent(report -> result.set("coverage", Documents.tree(report)));
     if (!isJson) printCoverage(run);
     if (keep > 0 && run.end() == End.COMPLETE) return reportPrunings(run.prunings());

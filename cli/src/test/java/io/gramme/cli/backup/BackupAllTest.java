@@ -67,6 +67,20 @@ class BackupAllTest {
   }
 
   @Test
+  void failsAndDeletesNothingWhenRestoredMembersHaveNotAgreedOnTheirRing() {
+    for (int i = 1; i <= 3; i++)
+      endsWith(i, done("n" + i, false).replace("}", ",\"ring_id\":\"" + i / 2 + "\"}"));
+    nodes.respond(
+        "GET h1:1/admin/backups?of=n1,n2,n3&unrepaired=&unfilled=n1,n2,n3", 200, COVERAGE);
+
+    assertThat(run("backup", "--all", "--keep", "1")).isEqualTo(1);
+
+    assertThat(out.toString()).doesNotContain("All is covered.");
+    assertThat(err.toString()).contains("cannot be restored together");
+    assertThat(posts()).noneMatch(each -> each.contains("/prune"));
+  }
+
+  @Test
   void distinguishesNewMemberFromOneThatHasLostData() {
     endsWith(1, done("n1", false));
     endsWith(2, done("n2", true));

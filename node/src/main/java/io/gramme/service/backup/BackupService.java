@@ -5,6 +5,7 @@ import io.gramme.cluster.buckets.FilledReplicas;
 import io.gramme.cluster.ringstate.MembershipStatus;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.RingIdentity;
 import io.gramme.documents.BackupState;
 import io.gramme.documents.CoverageReport;
@@ -204,7 +205,8 @@ public final class BackupService implements Backups {
     Optional<Thread> before = running.get();
     boolean isFree = before.isEmpty() || !before.get().isAlive();
     if (!isFree || !running.compareAndSet(before, Optional.of(thread)))
-      return AdminResult.refused("another backup of this node is in progress");
+      return AdminResult.refused(
+          "another backup of this node is in progress, such as the nightly one: repeat this one afterwards");
     last = BackupState.running(view.nowMillis(), BackupState.Progress.NONE);
     thread.start();
     return AdminResult.done("The backup has begun.");
@@ -321,6 +323,7 @@ public final class BackupService implements Backups {
     return new BackupState.Result(
         Optional.of(manifest.name()),
         Optional.of(manifest.ringInfo().epoch()),
+        manifest.history().flatMap(it -> it.ring().id()).map(RingId::hex),
         Optional.of(manifest.bytes()),
         Optional.of(result.writesPausedMicros()),
         Optional.of(result.compactionsPausedMicros()),

@@ -180,7 +180,9 @@ class BackupServiceTest {
       BackupService service = service(what(directory, hints), 1);
       service.begin(1, Optional.empty());
       assertThat(service.begin(1, Optional.empty()))
-          .isEqualTo(AdminResult.refused("another backup of this node is in progress"));
+          .isInstanceOf(AdminResult.Refused.class)
+          .asString()
+          .contains("another backup of this node is in progress");
       service.stop();
       await().until(() -> service.current().state().equals(State.FAILED));
       assertThat(service.withFolder().backups()).isEmpty();

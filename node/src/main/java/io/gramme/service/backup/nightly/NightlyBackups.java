@@ -115,10 +115,12 @@ public final class NightlyBackups {
         node.overview().reportsOf(members).toCompletableFuture().join();
     RingOutlook outlook = new RingOutlook(reports, ring.get().isSettled());
     boolean isFolderRead = node.backups().lastCompleteRun().isPresent();
+    // A restored member can still change the id of its ring, which its backup would have.
+    boolean hasFinalId = !node.view().state().identity().isOpen();
     NightlyRound.Step step =
         round.onOutlook(
             outlook.isInitiator(node.self().value()),
-            outlook.isPromising() && isFolderRead,
+            outlook.isPromising() && isFolderRead && hasFinalId,
             uptime());
     round = step.next();
     // The first search of the folder can have ended since.
@@ -151,6 +153,7 @@ public final class NightlyBackups {
               .filter(it -> !it.isDone())
               .map(it -> it.member() + ": " + it.response().reason());
       case HINTS_MOVED -> Stream.of("members were delivering hints");
+      case RING_IDS_DIFFER -> Stream.of("the restored members had not all met");
       case PARTITIONS_MOVED -> Stream.of("partitions were in transfer");
       case NOT_COVERED -> Stream.of("the backups do not cover all partitions");
     };

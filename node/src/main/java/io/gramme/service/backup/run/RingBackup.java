@@ -42,6 +42,8 @@ public record RingBackup(List<MemberBackup> members, boolean isSettled, Instant 
     MEMBER_FAILED,
     /** Members have delivered hints during each pass, so writes can be in no backup. */
     HINTS_MOVED,
+    /** Restored members had not agreed on the id of their ring, so the backups form no set. */
+    RING_IDS_DIFFER,
     PARTITIONS_MOVED,
     NOT_COVERED
   }
@@ -95,8 +97,10 @@ public record RingBackup(List<MemberBackup> members, boolean isSettled, Instant 
       listener.onRepeat();
       pass = pass(listener);
     }
-    Optional<CoverageReport> coverage =
-        coverage(pass.outcomes().stream().filter(MemberOutcome::isDone).toList());
+    List<MemberOutcome> done = pass.outcomes().stream().filter(MemberOutcome::isDone).toList();
+    if (done.stream().flatMap(each -> each.backup().ringId().stream()).distinct().count() > 1)
+      return new Result(End.RING_IDS_DIFFER, pass.outcomes(), Optional.empty(), List.of());
+    Optional<CoverageReport> coverage = coverage(done);
     End end = end(pass, coverage);
     return new Result(
         end, pass.outcomes(), coverage, end == End.COMPLETE ? complete(pass) : List.of());
