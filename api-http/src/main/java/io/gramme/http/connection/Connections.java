@@ -14,8 +14,11 @@ import java.util.function.Consumer;
 /** The connections of a listener that have a stream: their timeouts, and their end. Thread-safe. */
 final class Connections {
 
-  /** A client that sends more often learns of the end from a response, and loses no request. */
-  private static final Duration RETIRED_IDLE_TIMEOUT = Duration.ofSeconds(1);
+  /**
+   * A request can cross the close of an idle connection, so a client should learn of the end from a
+   * response. This outlasts the checks of a load balancer, and ends before {@code resize} commits.
+   */
+  private static final Duration RETIRED_IDLE_TIMEOUT = Duration.ofSeconds(8);
 
   private final ListenerSettings settings;
   private final Departure departure;

@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.Done;
 import org.apache.pekko.stream.stage.AsyncCallback;
@@ -40,6 +41,22 @@ class ConnectionsTest {
     assertThat(orders).isEmpty();
     connections.endOverdue(System.nanoTime() + hourNanos);
     assertThat(orders).containsExactly(Order.ABORT);
+  }
+
+  @Test
+  void keepsIdleConnectionOfLeavingNodeUntilLoadBalancerHasNoticed() {
+    Connections connections = new Connections(settings, new Departure(() -> true));
+    Connection connection = withRequest();
+    connection.encrypted(Optional::empty);
+    connections.add(connection);
+    long idleNanos = connection.sinceNanos();
+
+    connections.endOverdue(idleNanos + Duration.ofSeconds(6).toNanos());
+    assertThat(connection.isRetired()).isTrue();
+    assertThat(orders).isEmpty();
+
+    connections.endOverdue(idleNanos + Duration.ofSeconds(9).toNanos());
+    assertThat(orders).containsExactly(Order.FINISH);
   }
 
   private Connection withRequest() {
