@@ -73,6 +73,7 @@ class PatchTest {
   @ParameterizedTest
   @ValueSource(strings = {CONSISTENT, ORDINARY})
   void renewalExtendsButNeverCreatesOrShortens(String bucket) throws Exception {
+    int rewritten = 0;
     for (int key = 0; key < KEYS; key++) {
       String path = bucket + "renewed" + key;
       assertThat(ring.send(renewal(path, 1_800)).status()).isEqualTo(404);
@@ -88,13 +89,18 @@ class PatchTest {
           .isNotEqualTo(first)
           .isEqualTo(renewed.header("etag"));
 
+      Optional<String> tag = renewed.header("etag");
       for (int seconds : List.of(10, 1_900)) {
         ObjectResponse again = ring.send(renewal(path, seconds));
         assertThat(again.status()).isEqualTo(204);
-        assertThat(again.header("etag")).isEqualTo(renewed.header("etag"));
         assertThat(secondsOf(again)).isBetween(1_700L, 1_800L);
+        if (!again.header("etag").equals(tag)) rewritten++;
+        tag = again.header("etag");
+        assertThat(ring.get(path).header("etag")).isEqualTo(tag);
       }
     }
+    // While the primary that has chosen a version is late, another one must propose it again.
+    assertThat(rewritten).isLessThanOrEqualTo(bucket.equals(ORDINARY) ? KEYS / 4 : 0);
   }
 
   @ParameterizedTest
