@@ -36,9 +36,10 @@ class OverviewTest {
   @Test
   void describesKilledMemberUntilItReturns() {
     first.client().putProperties("cache", "{\"n_val\":1}");
-    assertThat(overview().get("headline"))
-        .isEqualTo(
-            "All 3 members are up. Every key has 3 replicas, except in bucket cache (n_val 1).");
+    String headline =
+        "All 3 members are up. Every key has 3 replicas, except in bucket cache (n_val 1).";
+    // Requests share one overview for a second.
+    Waiting.that(headline).until(() -> overview().get("headline").equals(headline));
     last.kill();
     Waiting.that(last + " is a problem").until(() -> problem("member_unreachable").isPresent());
     Map<?, ?> problem = problem("member_unreachable").orElseThrow();
