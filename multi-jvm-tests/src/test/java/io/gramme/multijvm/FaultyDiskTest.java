@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The syncs of one member of five stall, or fail once. */
-@Tag("ring")
+@Tag("disks")
 class FaultyDiskTest {
 
   @RegisterExtension static final Jvms JVMS = Jvms.five("faulty-disk").onMachines();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Continues the histories of {@code ClusterSimulationTest} in module {@code node}. */
-@Tag("upgrade")
+@Tag("histories")
 class LongSimulationTest {
 
   @Test

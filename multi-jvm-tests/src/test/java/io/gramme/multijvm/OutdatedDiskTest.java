@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes return with a copy of their disk from before some tombstones were reaped. */
-@Tag("ring")
+@Tag("disks")
 class OutdatedDiskTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.SHORT_TIMERS;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * With the shipped settings, all acknowledged writes survive a loss of power at all nodes, and no
  * feed or mirror has a write that the ring lacks. {@link PowerLossWithoutSyncTest} is the control.
  */
-@Tag("outages")
+@Tag("disks")
 class PowerLossTest {
 
   @RegisterExtension static final Jvms JVMS = Jvms.three("power").withRedisPort().onMachines();

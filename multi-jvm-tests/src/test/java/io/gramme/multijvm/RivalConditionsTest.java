@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /**
  * With the shipped settings, conditions in the type {@code default} are atomic under all faults.
  */
-@Tag("outages")
+@Tag("histories")
 class RivalConditionsTest {
 
   @RegisterExtension static final Jvms JVMS = Jvms.fiveAndSpare("rivals").onMachines();

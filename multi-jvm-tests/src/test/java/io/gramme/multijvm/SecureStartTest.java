@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * continues with the ring of the one before.
  */
 @Tag("root")
-@Tag("security")
+@Tag("start")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SecureStartTest {
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A replica receives all writes that it missed, and no tombstone is reaped before. */
-@Tag("ring")
+@Tag("disks")
 class UnreachableReplicaTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.SHORT_TIMERS;
