@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A new ring of nodes with certificates is closed to all others, and serves its clients. */
-@Tag("start")
+@Tag("security")
 class ClosedRingTest {
 
   private static final IssuedCertificates CERTIFICATES = certificates();

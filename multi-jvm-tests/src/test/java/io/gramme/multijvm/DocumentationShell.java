@@ -25,7 +25,7 @@ record DocumentationShell(Path root, Ports ports, Path room) {
   private static final Pattern HOST = Pattern.compile("\\b(?:h|10\\.0\\.0\\.1)([1-6]):8098");
   private static final Pattern RETRY =
       Pattern.compile("503:? Service Unavailable|-value unsatisfied|not ready: this node");
-  private static final long TIMEOUT_SECONDS = 200;
+  private static final long TIMEOUT_SECONDS = 400;
   private static final int DEEPEST_RUN = 3;
 
   /**

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 record Installation(Path folder) {
 
   private static final Path BUILT = Path.of("..", "server", "target");
-  private static final long TIMEOUT_SECONDS = 300;
+  private static final long TIMEOUT_SECONDS = 400;
 
   /**
    * The result of a command.

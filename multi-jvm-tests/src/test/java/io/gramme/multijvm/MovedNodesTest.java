@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes with new addresses find each other after a restart. */
-@Tag("start")
+@Tag("histories")
 class MovedNodesTest {
 
   private static final Path FOLDER = Path.of("target", "nodes", "moved");
