@@ -381,7 +381,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
     if (!current.equals(endpoints)) dependencies.listener().endpointsChanged(current);
     endpoints = current;
     // Until its journal is read, a node that has left looks like a new one, and would ask to join.
-    if (isStateRead) seedTasks.update(trustedState(), peers, answers);
+    if (isStateRead) seedTasks.update(trustedState(), peers, answers, gossipSender.acceptance());
   }
 
   private void log(MembershipStatus status) {

@@ -25,6 +25,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Decides how a command changes the {@link RingState} of this node, or why it is rejected.
@@ -355,18 +357,28 @@ record RingRules(NodeDescriptor self) {
   }
 
   /**
-   * The addresses of the members that answer with a later ring. If that ring has removed this node,
-   * they answer its probes but refuse its gossip, so it has to fetch the ring.
+   * The addresses of the members whose ring may lack this node. They refuse its gossip, so it has
+   * to fetch that ring. A removal shows as a later epoch in their answers. The end of a leave has
+   * no epoch of its own, and shows only as their silence.
    */
-  List<String> addressesOfLaterRing(RingState state, Collection<ProbeAnswer> answers) {
+  List<String> addressesOfLaterRing(
+      RingState state, Collection<ProbeAnswer> answers, Peers peers, PeerAcceptance acceptance) {
     if (state.ring().isEmpty()) return List.of();
     Ring ring = state.ring().get();
-    return answers.stream()
-        .filter(it -> it.ringEpoch() > ring.version().epoch())
-        .filter(
-            it -> ring.participants().contains(it.id()) && !state.identity().excludes(it.ring()))
-        .flatMap(it -> state.addresses().of(it.id()).stream())
+    Set<NodeId> later =
+        answers.stream()
+            .filter(it -> it.ringEpoch() > ring.version().epoch())
+            .filter(it -> !state.identity().excludes(it.ring()))
+            .map(ProbeAnswer::id)
+            .collect(Collectors.toSet());
+    boolean isLeaving = ring.isLeaving(self.id());
+    Predicate<NodeId> isSilent = id -> !peers.isReachable(id) || acceptance.needsIntroduction(id);
+    return ring.participants().stream()
+        .filter(id -> !id.equals(self.id()))
+        .filter(id -> later.contains(id) || isLeaving && isSilent.test(id))
+        .flatMap(id -> state.addresses().of(id).stream())
         .map(NodeAddress::http)
+        .sorted()
         .toList();
   }
 

@@ -37,8 +37,10 @@ final class SeedTasks {
   }
 
   /** Starts and stops the actors after a change of the ring or of the peers. */
-  void update(RingState state, Peers peers, Collection<ProbeAnswer> answers) {
-    Set<String> addresses = new LinkedHashSet<>(rules.addressesOfLaterRing(state, answers));
+  void update(
+      RingState state, Peers peers, Collection<ProbeAnswer> answers, PeerAcceptance acceptance) {
+    Set<String> addresses =
+        new LinkedHashSet<>(rules.addressesOfLaterRing(state, answers, peers, acceptance));
     if (rules.missesMembers(state, peers))
       addresses.addAll(rules.searchAddresses(state, dependencies.seeds(), peers));
     searchAt(List.copyOf(addresses));

@@ -181,9 +181,30 @@ class RingRulesTest {
             answer(DAN, epoch + 1, own));
     List<ProbeAnswer> later = List.of(answer(BOB, epoch + 1, own));
 
-    assertThat(RULES.addressesOfLaterRing(STATE, later)).containsExactly("bob:8098");
-    assertThat(RULES.addressesOfLaterRing(STATE, others)).isEmpty();
-    assertThat(RULES.addressesOfLaterRing(RingState.BLANK, later)).isEmpty();
+    assertThat(RULES.addressesOfLaterRing(STATE, later, Peers.NONE, ACCEPTED))
+        .containsExactly("bob:8098");
+    assertThat(RULES.addressesOfLaterRing(STATE, others, Peers.NONE, ACCEPTED)).isEmpty();
+    assertThat(RULES.addressesOfLaterRing(RingState.BLANK, later, Peers.NONE, ACCEPTED)).isEmpty();
+  }
+
+  @Test
+  void searchesAtSilentMembersWhileItLeaves() {
+    RingState staged = merged(STATE, stage(STATE, new Change.Leave(ANN)));
+    PlanInputs inputs = new PlanInputs(new TreeMap<>(), 0);
+    MembershipPlan plan =
+        MembershipPlan.of(staged.ring().orElseThrow(), staged.staged().inOrder(), inputs);
+    RingState leaving = merged(staged, RULES.commit(staged, plan, plan.id(), true, 10));
+    Peer bob = new Peer(BOB, "", true);
+    Peers both = new Peers(Map.of(BOB, bob, CAT, new Peer(CAT, "", true)));
+    Peers one = new Peers(Map.of(BOB, bob, CAT, new Peer(CAT, "", false)));
+    PeerAcceptance byBoth = ACCEPTED.with(CAT, "");
+
+    assertThat(RULES.addressesOfLaterRing(leaving, List.of(), both, byBoth)).isEmpty();
+    assertThat(RULES.addressesOfLaterRing(leaving, List.of(), one, byBoth))
+        .containsExactly("cat:8098");
+    assertThat(RULES.addressesOfLaterRing(leaving, List.of(), both, ACCEPTED))
+        .containsExactly("cat:8098");
+    assertThat(RULES.addressesOfLaterRing(staged, List.of(), one, ACCEPTED)).isEmpty();
   }
 
   private static ProbeAnswer answer(NodeId id, long epoch, RingIdentity ring) {
