@@ -370,7 +370,7 @@
       <properties>
         <test.tags>long | long-form</test.tags>
         <test.length>any() | none()</test.length>
-        <tests.seconds>7200</tests.seconds>
+        <tests.seconds>14400</tests.seconds>
         <!-- Its classes run whole rings. Several at once starve each other, and miss their time limits. -->
         <test.processes>1</test.processes>
       </properties>

@@ -22,9 +22,9 @@ class DrillTest {
   /** The timeout exceeds the drill's own limit, because JUnit deletes the worlds at a timeout. */
   @Test
   @Tag("long")
-  @Timeout(value = 70, unit = TimeUnit.MINUTES)
+  @Timeout(value = 130, unit = TimeUnit.MINUTES)
   void findsNoFaultInAnyPossiblePair(@TempDir Path work) {
-    assertThat(faults(work, "--cover", "--worlds", "3", "--seconds", "3600")).isEmpty();
+    assertThat(faults(work, "--cover", "--worlds", "3", "--seconds", "7200")).isEmpty();
   }
 
   static List<String> faults(Path work, String... arguments) {
