@@ -5,6 +5,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.Ring;
 import io.gramme.repair.reaping.ReapMarks;
+import io.gramme.replica.vnode.Fences;
 import io.gramme.service.NodeView;
 import io.gramme.storage.CarryOver;
 import io.gramme.storage.DataDirectory;
@@ -29,6 +30,7 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
   private final DataDirectory directory;
   private final DataDirectory hints;
   private final NodeView view;
+  private final Fences fences;
   private final Executor blocking;
   private final Runnable restart;
   private final Duration grace;
@@ -46,17 +48,21 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
       DataDirectory directory,
       DataDirectory hints,
       NodeView view,
+      Fences fences,
       Duration grace,
       Executor blocking,
       Runnable restart) {
     this.directory = directory;
     this.hints = hints;
     this.view = view;
+    this.fences = fences;
     this.blocking = blocking;
     this.restart = restart;
     this.grace = grace;
     this.startMillis = view.nowMillis();
     this.isUnjudgedBackup = directory.keptData().isUnjudgedBackup();
+    // A backup shows no mark, so its peers cannot tell that it is outdated, and would read it.
+    fences.withhold(isUnjudgedBackup);
     // A new directory has no data that could be outdated.
     view.publishComparingDisk(mark().stored() > 0);
   }
@@ -84,6 +90,7 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
   @Override
   public void onBackupJudged() {
     isUnjudgedBackup = false;
+    fences.withhold(false);
     blocking.execute(directory.keptData()::clearUnjudgedBackup);
   }
 

@@ -193,6 +193,16 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     var background = new AdmissionActors(dependencies, shared.node());
     var cluster = new ClusterActors(dependencies, shared, faults, blocking, context.getSelf());
     var repair = new RepairActors(dependencies, shared);
+    // It sets the fences, so it precedes the vnodes.
+    ComparedDisk disk =
+        new ComparedDisk(
+            dependencies.directory(),
+            dependencies.hints(),
+            dependencies.view(),
+            fences,
+            dependencies.settings().repair().tombstones().grace(),
+            blocking,
+            dependencies.restart());
     var vnodes = start(data.vnodes(fences), Vnodes.PATH);
     var admission = start(background.admission(), Admission.PATH);
     start(background.compactor(dependencies.directory(), admission), "records-compactor");
@@ -210,14 +220,6 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     buckets = start(cluster.bucketKeeper(catalogs, fences), BucketKeeper.PATH);
     access = start(cluster.accessKeeper(catalogs), AccessKeeper.PATH);
     ring = start(cluster.ringKeeper(), RingKeeper.PATH);
-    ComparedDisk disk =
-        new ComparedDisk(
-            dependencies.directory(),
-            dependencies.hints(),
-            dependencies.view(),
-            dependencies.settings().repair().tombstones().grace(),
-            blocking,
-            dependencies.restart());
     ringGossip = start(cluster.ringGossip(ring, disk), RingGossip.PATH);
     membership = start(cluster.peerMonitor(disk, ringGossip), "membership");
     antiEntropy = startBlocking(repair.antiEntropy(vnodes, admission), AntiEntropy.PATH);

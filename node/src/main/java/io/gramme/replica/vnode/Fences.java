@@ -50,6 +50,7 @@ public final class Fences {
 
   private final ConcurrentMap<Integer, Fence> fences = new ConcurrentHashMap<>();
   private volatile boolean acceptsRecords = true;
+  private volatile boolean isWithheld;
   private volatile Optional<Ring> ring = Optional.empty();
   private volatile long minSenderStamp = VnodeProtocol.UNFENCED;
   private volatile RingId withoutHints = RingId.NONE;
@@ -72,6 +73,15 @@ public final class Fences {
   /** Whether the replicas may change the versions of a key. */
   public boolean acceptsRecords() {
     return acceptsRecords;
+  }
+
+  /** Sets whether the replicas refuse every request, because their records can be outdated. */
+  public void withhold(boolean now) {
+    isWithheld = now;
+  }
+
+  boolean isWithheld() {
+    return isWithheld;
   }
 
   /** Adopts the stamps of all partitions of a ring that this node's disk stores. */

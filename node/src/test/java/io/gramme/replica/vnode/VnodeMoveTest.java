@@ -119,6 +119,16 @@ class VnodeMoveTest {
     assertThat(answerTo(repair)).isEqualTo(new Stored(1, ANN));
   }
 
+  @Test
+  void showsNoRecordWhileItIsWithheld() {
+    fences.adopt(7, JOINT);
+    fences.withhold(true);
+    for (Command any : List.of(get(JOINT), get(VnodeProtocol.UNFENCED), merge(JOINT, CART, 1)))
+      assertThat(answerTo(any)).isEqualTo(new Refused(1, ANN, Reason.RING_BEHIND));
+    fences.withhold(false);
+    assertThat(answerTo(get(JOINT))).isInstanceOf(KeyRead.class);
+  }
+
   /** The reaper that asks has an outdated ring, and a new replica may store the deleted value. */
   @Test
   void confirmsNoTombstonesWhileThePartitionMoves() {
