@@ -373,11 +373,9 @@ record RingRules(NodeDescriptor self) {
             .collect(Collectors.toSet());
     boolean isLeaving = ring.isLeaving(self.id());
     Predicate<NodeId> isSilent = id -> !peers.isReachable(id) || acceptance.needsIntroduction(id);
-    return ring.participants().stream()
-        .filter(id -> !id.equals(self.id()))
-        .filter(id -> later.contains(id) || isLeaving && isSilent.test(id))
-        .flatMap(id -> state.addresses().of(id).stream())
-        .map(NodeAddress::http)
+    return endpoints(state.addresses(), ring.participants()).entrySet().stream()
+        .filter(it -> later.contains(it.getKey()) || isLeaving && isSilent.test(it.getKey()))
+        .map(Map.Entry::getValue)
         .sorted()
         .toList();
   }
