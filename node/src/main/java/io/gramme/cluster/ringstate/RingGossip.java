@@ -195,7 +195,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
             ? "there is no ring: create one with this node, or let it join one"
             : "there is no ring on this disk: this node asks its seeds for theirs";
     this.rules = new RingRules(dependencies.self());
-    this.seedTasks = new SeedTasks(context, dependencies, rules);
+    this.seedTasks = new SeedTasks(context, dependencies);
     this.gossips = NodeRefs.ofPeers(PATH, context.getSystem());
     this.refsOfPeers = NodeRefs.ofPeers(RingKeeper.PATH, context.getSystem());
     this.gossipSender = new GossipSender(this, dependencies.random(), PeerAcceptance.NONE);

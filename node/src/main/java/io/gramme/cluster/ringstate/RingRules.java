@@ -1,9 +1,7 @@
 package io.gramme.cluster.ringstate;
 
-import io.gramme.cluster.liveness.NodeAddress;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.PeerEndpoints;
-import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.NodeId;
@@ -19,14 +17,11 @@ import io.gramme.core.ring.plan.PlanProblem;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * Decides how a command changes the {@link RingState} of this node, or why it is rejected.
@@ -329,55 +324,6 @@ record RingRules(NodeDescriptor self) {
   /** Whether this node is restored, and has the address that it had in its backup. */
   boolean isRestoredInPlace(RingState state) {
     return state.addresses().of(self.id()).filter(self.address().inherited()::equals).isPresent();
-  }
-
-  /** Whether another participant is unreachable. */
-  boolean missesMembers(RingState state, Peers peers) {
-    return state
-        .ring()
-        .filter(ring ->
-            ring.participants().stream()
-                .anyMatch(node -> !node.equals(self.id()) && !peers.isReachable(node)))
-        .isPresent();
-  }
-
-  /**
-   * The addresses at which members that moved may answer: the seeds, and this node's own earlier
-   * address, because two nodes may have exchanged theirs. No member finds a node that has moved, so
-   * without seeds it also asks at the addresses of all others. So does a node that uses no peer:
-   * while it compares an old disk, it receives the present ring in no other way.
-   */
-  List<String> searchAddresses(RingState state, List<String> seeds, Peers peers) {
-    Set<String> addresses = new LinkedHashSet<>(seeds);
-    state.addresses().of(self.id()).map(NodeAddress::http).ifPresent(addresses::add);
-    if (peers.byId().isEmpty() || seeds.isEmpty() && !addresses.contains(self.http()))
-      state.addresses().entries().values().forEach(known -> addresses.add(known.http()));
-    addresses.remove(self.http());
-    return List.copyOf(addresses);
-  }
-
-  /**
-   * The addresses of the members whose ring may lack this node. They refuse its gossip, so it has
-   * to fetch that ring. A removal shows as a later epoch in their answers. The end of a leave has
-   * no epoch of its own, and shows only as their silence.
-   */
-  List<String> addressesOfLaterRing(
-      RingState state, Collection<ProbeAnswer> answers, Peers peers, PeerAcceptance acceptance) {
-    if (state.ring().isEmpty()) return List.of();
-    Ring ring = state.ring().get();
-    Set<NodeId> later =
-        answers.stream()
-            .filter(it -> it.ringEpoch() > ring.version().epoch())
-            .filter(it -> !state.identity().excludes(it.ring()))
-            .map(ProbeAnswer::id)
-            .collect(Collectors.toSet());
-    boolean isLeaving = ring.isLeaving(self.id());
-    Predicate<NodeId> isSilent = id -> !peers.isReachable(id) || acceptance.needsIntroduction(id);
-    return endpoints(state.addresses(), ring.participants()).entrySet().stream()
-        .filter(it -> later.contains(it.getKey()) || isLeaving && isSilent.test(it.getKey()))
-        .map(Map.Entry::getValue)
-        .sorted()
-        .toList();
   }
 
   /**

@@ -22,18 +22,15 @@ final class SeedTasks {
 
   private final ActorContext<RingGossip.Command> context;
   private final RingGossip.Dependencies dependencies;
-  private final RingRules rules;
+  private final SearchRules rules;
   private Optional<ActorRef<SeedJoiner.Command>> joiner = Optional.empty();
   private Optional<ActorRef<MemberSearch.Command>> search = Optional.empty();
   private List<String> searched = List.of();
 
-  SeedTasks(
-      ActorContext<RingGossip.Command> context,
-      RingGossip.Dependencies dependencies,
-      RingRules rules) {
+  SeedTasks(ActorContext<RingGossip.Command> context, RingGossip.Dependencies dependencies) {
     this.context = context;
     this.dependencies = dependencies;
-    this.rules = rules;
+    this.rules = new SearchRules(dependencies.self(), dependencies.seeds());
   }
 
   /** Starts and stops the actors after a change of the ring or of the peers. */
@@ -41,8 +38,7 @@ final class SeedTasks {
       RingState state, Peers peers, Collection<ProbeAnswer> answers, PeerAcceptance acceptance) {
     Set<String> addresses =
         new LinkedHashSet<>(rules.addressesOfLaterRing(state, answers, peers, acceptance));
-    if (rules.missesMembers(state, peers))
-      addresses.addAll(rules.searchAddresses(state, dependencies.seeds(), peers));
+    addresses.addAll(rules.addressesOfMovedMembers(state, peers));
     searchAt(List.copyOf(addresses));
     boolean isNeeded = state.isBlank() && !dependencies.seeds().isEmpty();
     if (isNeeded == joiner.isPresent()) return;

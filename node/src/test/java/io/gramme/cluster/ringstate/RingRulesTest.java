@@ -9,19 +9,12 @@ import static io.gramme.cluster.ringstate.Nodes.descriptor;
 import static io.gramme.cluster.ringstate.Nodes.founded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.cluster.liveness.FormatVersions;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.PeerEndpoints;
-import io.gramme.cluster.liveness.Peers;
-import io.gramme.cluster.liveness.Peers.Peer;
-import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.cluster.ringstate.RingRules.Accept;
 import io.gramme.cluster.ringstate.RingRules.Decision;
 import io.gramme.cluster.ringstate.RingRules.Refuse;
 import io.gramme.core.model.Member;
-import io.gramme.core.model.NodeId;
-import io.gramme.core.model.ReapMark;
-import io.gramme.core.ring.RingIdentity;
 import io.gramme.core.ring.RingProgress;
 import io.gramme.core.ring.RingVersion;
 import io.gramme.core.ring.plan.Change;
@@ -38,8 +31,6 @@ class RingRulesTest {
   private static final RingRules RULES = new RingRules(descriptor(ANN, 5));
   private static final RingState STATE = founded(ANN, BOB, CAT);
   private static final PeerAcceptance ACCEPTED = PeerAcceptance.NONE.with(BOB, "");
-
-  private static final Peers WITH_BOB = new Peers(Map.of(BOB, new Peers.Peer(BOB, "", false)));
 
   @Test
   void rejectsInvalidChange() {
@@ -149,84 +140,6 @@ class RingRulesTest {
   }
 
   @Test
-  void searchesForMembersAtSeedsAndOwnEarlierAddress() {
-    List<String> seeds = List.of("ann:8098", "new:1");
-    assertThat(RULES.searchAddresses(STATE, seeds, WITH_BOB)).containsExactly("new:1");
-    RingRules moved = new RingRules(new NodeDescriptor(ANN, 100, "", "new:1", "disk-of-ann", 5));
-    assertThat(moved.searchAddresses(STATE, seeds, WITH_BOB)).containsExactly("ann:8098");
-  }
-
-  @Test
-  void searchesAtAllAddressesOnlyAfterMoveWithoutSeeds() {
-    assertThat(RULES.searchAddresses(STATE, List.of(), WITH_BOB)).isEmpty();
-    RingRules moved = new RingRules(new NodeDescriptor(ANN, 100, "", "new:1", "disk-of-ann", 5));
-    assertThat(moved.searchAddresses(STATE, List.of(), WITH_BOB))
-        .containsExactly("ann:8098", "bob:8098", "cat:8098");
-  }
-
-  @Test
-  void searchesAtAllAddressesWhileItUsesNoPeer() {
-    assertThat(RULES.searchAddresses(STATE, List.of("new:1"), Peers.NONE))
-        .containsExactly("new:1", "bob:8098", "cat:8098");
-  }
-
-  @Test
-  void searchesAtMembersThatAnswerWithLaterVersionOfItsRing() {
-    long epoch = STATE.ring().orElseThrow().version().epoch();
-    RingIdentity own = STATE.identity();
-    List<ProbeAnswer> others =
-        List.of(
-            answer(CAT, epoch, own),
-            answer(CAT, epoch + 1, founded(CAT).identity()),
-            answer(DAN, epoch + 1, own));
-    List<ProbeAnswer> later = List.of(answer(BOB, epoch + 1, own));
-
-    assertThat(RULES.addressesOfLaterRing(STATE, later, Peers.NONE, ACCEPTED))
-        .containsExactly("bob:8098");
-    assertThat(RULES.addressesOfLaterRing(STATE, others, Peers.NONE, ACCEPTED)).isEmpty();
-    assertThat(RULES.addressesOfLaterRing(RingState.BLANK, later, Peers.NONE, ACCEPTED)).isEmpty();
-  }
-
-  @Test
-  void searchesAtSilentMembersWhileItLeaves() {
-    RingState staged = merged(STATE, stage(STATE, new Change.Leave(ANN)));
-    PlanInputs inputs = new PlanInputs(new TreeMap<>(), 0);
-    MembershipPlan plan =
-        MembershipPlan.of(staged.ring().orElseThrow(), staged.staged().inOrder(), inputs);
-    RingState leaving = merged(staged, RULES.commit(staged, plan, plan.id(), true, 10));
-    Peer bob = new Peer(BOB, "", true);
-    Peers both = new Peers(Map.of(BOB, bob, CAT, new Peer(CAT, "", true)));
-    Peers one = new Peers(Map.of(BOB, bob, CAT, new Peer(CAT, "", false)));
-    PeerAcceptance byBoth = ACCEPTED.with(CAT, "");
-
-    assertThat(RULES.addressesOfLaterRing(leaving, List.of(), both, byBoth)).isEmpty();
-    assertThat(RULES.addressesOfLaterRing(leaving, List.of(), one, byBoth))
-        .containsExactly("cat:8098");
-    assertThat(RULES.addressesOfLaterRing(leaving, List.of(), both, ACCEPTED))
-        .containsExactly("cat:8098");
-    assertThat(RULES.addressesOfLaterRing(staged, List.of(), one, ACCEPTED)).isEmpty();
-  }
-
-  private static ProbeAnswer answer(NodeId id, long epoch, RingIdentity ring) {
-    return new ProbeAnswer(
-        id,
-        1,
-        "",
-        "",
-        0,
-        "",
-        "",
-        epoch,
-        ring,
-        FormatVersions.OURS,
-        "",
-        Set.of(),
-        ReapMark.NEW,
-        false,
-        0);
-  }
-
-  @Test
   void exceedsLaterStartOfOwnBookOrOfObjectionUnlessItIsDuplicate() {
     AddressBook later = AddressBook.EMPTY.with(ANN, descriptor(ANN, 900).address());
     RingState known = STATE.merge(RingDelta.about(STATE.root()).with(later));
@@ -242,16 +155,6 @@ class RingRulesTest {
     assertThat(RULES.startToExceed(known, stale, none)).hasValue(1000);
     assertThat(RULES.startToExceed(known, stale.with(CAT, "node ann runs already at h:1"), none))
         .isEmpty();
-  }
-
-  @Test
-  void missesMembersUntilAllAreReachable() {
-    Peer bob = new Peer(BOB, "pekko://gramme@bob:1", true);
-    Peer cat = new Peer(CAT, "pekko://gramme@cat:1", false);
-    assertThat(RULES.missesMembers(STATE, new Peers(Map.of(BOB, bob, CAT, cat)))).isTrue();
-    assertThat(RULES.missesMembers(founded(ANN, BOB), new Peers(Map.of(BOB, bob)))).isFalse();
-    assertThat(RULES.missesMembers(founded(ANN), Peers.NONE)).isFalse();
-    assertThat(RULES.missesMembers(RingState.BLANK, Peers.NONE)).isFalse();
   }
 
   private static boolean mayJoin(RingState state, PeerAcceptance acceptance) {

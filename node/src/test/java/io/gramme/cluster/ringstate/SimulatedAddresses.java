@@ -42,17 +42,14 @@ public final class SimulatedAddresses {
     return state.addresses().of(node.id()).filter(node.address()::equals).isPresent();
   }
 
-  /** The addresses at which the node searches for unreachable members; empty if node are none. */
+  /** The addresses at which the node searches for unreachable members; empty if there are none. */
   public List<String> searchAddresses(
       NodeDescriptor self, List<String> seeds, Collection<NodeId> reached) {
-    RingRules rules = new RingRules(self);
     Peers peers =
         new Peers(
             reached.stream()
                 .collect(Collectors.toMap(id -> id, id -> new Peers.Peer(id, "", true))));
-    return rules.missesMembers(state, peers)
-        ? rules.searchAddresses(state, seeds, peers)
-        : List.of();
+    return new SearchRules(self, seeds).addressesOfMovedMembers(state, peers);
   }
 
   /**
