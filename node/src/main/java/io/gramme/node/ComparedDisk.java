@@ -37,7 +37,6 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
   private final long startMillis;
   private volatile boolean mayServe;
   private volatile boolean isCopied;
-  private volatile boolean isUnjudgedBackup;
 
   /**
    * @param grace the minimum age of reaped tombstones
@@ -60,9 +59,7 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
     this.restart = restart;
     this.grace = grace;
     this.startMillis = view.nowMillis();
-    this.isUnjudgedBackup = directory.keptData().isUnjudgedBackup();
-    // A backup shows no mark, so its peers cannot tell that it is outdated, and would read it.
-    fences.withhold(isUnjudgedBackup);
+    fences.setUnjudgedBackup(directory.keptData().isUnjudgedBackup());
     // A new directory has no data that could be outdated.
     view.publishComparingDisk(mark().stored() > 0);
   }
@@ -84,13 +81,12 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
 
   @Override
   public boolean isUnjudgedBackup() {
-    return isUnjudgedBackup;
+    return fences.isUnjudgedBackup();
   }
 
   @Override
   public void onBackupJudged() {
-    isUnjudgedBackup = false;
-    fences.withhold(false);
+    fences.setUnjudgedBackup(false);
     blocking.execute(directory.keptData()::clearUnjudgedBackup);
   }
 

@@ -72,7 +72,7 @@ public record CommandGuard(ThisNode node, Fences fences) {
 
   /** The reason why the fence of a partition rejects a ring stamp; empty if it passes. */
   Optional<Reason> refusalOfStamp(int partition, long stamp) {
-    if (fences.isWithheld()) return Optional.of(Reason.RING_BEHIND);
+    if (fences.isUnjudgedBackup()) return Optional.of(Reason.RING_BEHIND);
     if (fences.accepts(partition, stamp)) return Optional.empty();
     // After a start the replica counts as unreachable, so that a fallback may replace it.
     return Optional.of(fences.isAtStart(partition) ? Reason.RING_BEHIND : Reason.RING_CHANGED);

@@ -50,7 +50,7 @@ public final class Fences {
 
   private final ConcurrentMap<Integer, Fence> fences = new ConcurrentHashMap<>();
   private volatile boolean acceptsRecords = true;
-  private volatile boolean isWithheld;
+  private volatile boolean isUnjudgedBackup;
   private volatile Optional<Ring> ring = Optional.empty();
   private volatile long minSenderStamp = VnodeProtocol.UNFENCED;
   private volatile RingId withoutHints = RingId.NONE;
@@ -75,13 +75,17 @@ public final class Fences {
     return acceptsRecords;
   }
 
-  /** Sets whether the replicas refuse every request, because their records can be outdated. */
-  public void withhold(boolean now) {
-    isWithheld = now;
+  public void setUnjudgedBackup(boolean now) {
+    isUnjudgedBackup = now;
   }
 
-  boolean isWithheld() {
-    return isWithheld;
+  /**
+   * Whether the records come from a backup that no member has judged yet. A backup shows no reap
+   * mark, so the peers cannot tell that it is outdated. The replicas therefore refuse every
+   * request.
+   */
+  public boolean isUnjudgedBackup() {
+    return isUnjudgedBackup;
   }
 
   /** Adopts the stamps of all partitions of a ring that this node's disk stores. */

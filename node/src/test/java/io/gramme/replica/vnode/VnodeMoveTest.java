@@ -120,12 +120,12 @@ class VnodeMoveTest {
   }
 
   @Test
-  void showsNoRecordWhileItIsWithheld() {
+  void showsNoRecordOfUnjudgedBackup() {
     fences.adopt(7, JOINT);
-    fences.withhold(true);
+    fences.setUnjudgedBackup(true);
     for (Command any : List.of(get(JOINT), get(VnodeProtocol.UNFENCED), merge(JOINT, CART, 1)))
       assertThat(answerTo(any)).isEqualTo(new Refused(1, ANN, Reason.RING_BEHIND));
-    fences.withhold(false);
+    fences.setUnjudgedBackup(false);
     assertThat(answerTo(get(JOINT))).isInstanceOf(KeyRead.class);
   }
 
