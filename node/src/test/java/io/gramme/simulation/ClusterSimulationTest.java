@@ -65,6 +65,7 @@ class ClusterSimulationTest {
           Map.entry(PlantedFault.READ_SHOWS_UNSYNCED_WRITE, 13),
           Map.entry(PlantedFault.WRITE_MISSES_DECLARATION, 12),
           Map.entry(PlantedFault.RENEWAL_TAKES_NEW_TIME, 58),
+          Map.entry(PlantedFault.CONFIRMATION_WRITES_NOTHING, 241),
           Map.entry(PlantedFault.NO_FENCE, 2));
 
   /** {@code FeedSimulationTest} has the histories that are made for these. */
@@ -172,35 +173,39 @@ class ClusterSimulationTest {
   @MethodSource("io.gramme.simulation.values.ValueFault#all")
   @Tag("cluster")
   void detectsPlantedFault(PlantedFault fault) {
-    assertDetected(
-        HISTORIES, fault, SEARCH_FROM.getOrDefault(fault, 1), ValueFault.of(fault).pattern());
+    assertFound(fault, ValueFault.of(fault).pattern());
   }
 
   @Test
   @Tag("cluster")
   void detectsPlantedFaultsOfBulkWork() {
-    BulkFaults.ALL.forEach((fault, pattern) -> assertDetected(HISTORIES, fault, 1, pattern));
+    BulkFaults.ALL.forEach(ClusterSimulationTest::assertFound);
   }
 
   @Test
+  @Tag("cluster")
   void detectsWritesThatTrustTheirRead() {
-    RepeatingClients.FAULTS.forEach(
-        (fault, pattern) -> assertDetected(HISTORIES, fault, 1, pattern));
+    RepeatingClients.FAULTS.forEach(ClusterSimulationTest::assertFound);
   }
 
   /** Shows that each check of I8 detects copies that do not know each other. */
   @ParameterizedTest
+  @Tag("cluster")
   @CsvSource(
       delimiter = '|',
       value = {
         "1 | shows request .* twice",
         "22 | shows request .*, which a later one has seen and replaced",
         "128 | wins over request .*, which has seen it",
-        "430 | shows .[xyz]. .*, which a later request removed or replaced"
+        "636 | shows .[xyz]. .*, which a later request removed or replaced"
       })
   void detectsEachEffectOfUnrelatedCopies(long firstSeed, String violation) {
     assertDetected(
         HISTORIES, PlantedFault.EACH_COPY_HAS_ITS_OWN_IDENTITY, firstSeed, "I8: .*" + violation);
+  }
+
+  private static void assertFound(PlantedFault fault, String violation) {
+    assertDetected(HISTORIES, fault, SEARCH_FROM.getOrDefault(fault, 1), violation);
   }
 
   private static Totals runHistories(int seeds) {
