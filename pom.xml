@@ -73,6 +73,9 @@
          of Riak's client needs the two open packages. -->
     <test.jvm.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --add-exports java.base/sun.security.tools.keytool=ALL-UNNAMED --add-opens java.base/java.nio=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED</test.jvm.args>
 
+    <!-- Without the optimizing compiler, the password of a key store takes a tenth of a second for each key. -->
+    <test.keystores>-Dkeystore.pkcs12.keyPbeIterationCount=1 -Dkeystore.pkcs12.certPbeIterationCount=1 -Dkeystore.pkcs12.macIterationCount=1</test.keystores>
+
     <!-- Time limits of one test and of all tests of a module. A test at its limit fails with a thread dump. -->
     <test.minutes>5</test.minutes>
     <tests.seconds>3900</tests.seconds>
@@ -522,7 +525,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.7.0</version>
         <configuration>
-          <argLine>-Xmx768m ${jvm.args} ${test.jvm.args} ${test.waits}</argLine>
+          <argLine>-Xmx768m ${jvm.args} ${test.jvm.args} ${test.keystores} ${test.waits}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <forkCount>${test.processes}</forkCount>
           <!-- The same on every machine: tests that share a cluster find the data of earlier ones. -->

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Resets of counters and sketches beside concurrent updates. */
@@ -195,11 +196,21 @@ class ResetTest {
   }
 
   @Test
+  void counterThatIsReset1000TimesDoesNotGrow() {
+    assertSmallAfterResets(1_000);
+  }
+
+  @Test
+  @Tag("long")
   void counterThatIsReset100000TimesDoesNotGrow() {
+    assertSmallAfterResets(100_000);
+  }
+
+  private void assertSmallAfterResets(int resets) {
     Replica gone = new Replica(DataType.MAP).apply(counting(1));
     List<Replica> replicas =
         List.of(new Replica(DataType.MAP).receive(gone), new Replica(DataType.MAP));
-    for (int i = 0; i < 100_000; i++) {
+    for (int i = 0; i < resets; i++) {
       Replica one = replicas.get(i % 2);
       Replica two = replicas.get(1 - i % 2);
       one.reset(removing(HITS), one.siblings());
