@@ -80,6 +80,11 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
   }
 
   @Override
+  public boolean isIncompleteBackup() {
+    return directory.repairs().isIncompleteBackup();
+  }
+
+  @Override
   public boolean isUnjudgedBackup() {
     return fences.isUnjudgedBackup();
   }
@@ -203,6 +208,9 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
     long sinceMillis =
         CarriedVersions.sinceMillis(
             directory.keptData().usedSinceMillis(), agreed, startMillis, grace);
+    // Before format 6, a mark can be far below its time. A waiting backup has taken no writes.
+    if (directory.format().isLatest() && !isUnjudgedBackup())
+      sinceMillis = CarriedVersions.notAfterReaping(sinceMillis, agreed);
     new CarryOver(directory).request(new CarriedVersions(sinceMillis, needed));
     directory.requestSetAside(reason);
     restart.run();

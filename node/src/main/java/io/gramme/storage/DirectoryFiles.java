@@ -26,6 +26,9 @@ public final class DirectoryFiles {
   /** The start of the reason for the repair after a restore. Data directories contain it. */
   public static final String RESTORED = "the store was restored from the backup ";
 
+  /** The end of that reason if the backup can lack records. Data directories contain it. */
+  public static final String INCOMPLETE = ", whose node was not repaired yet";
+
   private static final Logger LOG = LoggerFactory.getLogger(DirectoryFiles.class);
 
   private final Path root;

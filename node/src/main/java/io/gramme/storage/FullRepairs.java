@@ -27,6 +27,7 @@ public final class FullRepairs {
   private final LostDataFile lostData;
   private volatile boolean isEmptied;
   private volatile boolean isRestored;
+  private volatile boolean isIncompleteBackup;
 
   FullRepairs(Path root, DirectoryFiles files, KeptData keptData) throws IOException {
     this.root = root;
@@ -84,6 +85,11 @@ public final class FullRepairs {
     return isRestored;
   }
 
+  /** Whether it {@link #isRestored}, alone, from a backup that can lack records. */
+  public boolean isIncompleteBackup() {
+    return isIncompleteBackup;
+  }
+
   /** The times at which the directory has lost its data, and was repaired. */
   public LostDataFile lostData() {
     return lostData;
@@ -93,5 +99,6 @@ public final class FullRepairs {
     Collection<String> reasons = files.repairs().reasons().values();
     isEmptied = reasons.stream().anyMatch(it -> it.equals(NEW) || it.startsWith(OUTDATED));
     isRestored = reasons.stream().anyMatch(it -> it.startsWith(DirectoryFiles.RESTORED));
+    isIncompleteBackup = reasons.stream().anyMatch(it -> it.endsWith(DirectoryFiles.INCOMPLETE));
   }
 }

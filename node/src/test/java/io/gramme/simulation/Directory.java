@@ -57,7 +57,7 @@ final class Directory {
   /** The same for a backup that the members must judge. */
   Directory restoredWithMark(Machine machine) {
     Directory restored = restored(machine);
-    restored.mark = new ReapMark(mark.stored(), 0);
+    restored.mark = mark;
     restored.isUnjudgedBackup = true;
     return restored;
   }

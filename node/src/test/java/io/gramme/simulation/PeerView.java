@@ -243,6 +243,12 @@ public final class PeerView implements OwnDisk, ReapMarks.Disk {
     return false;
   }
 
+  /** {@link #isEmptied} includes backups. */
+  @Override
+  public boolean isIncompleteBackup() {
+    return false;
+  }
+
   @Override
   public boolean isUnjudgedBackup() {
     return machine.directory.isUnjudgedBackup;

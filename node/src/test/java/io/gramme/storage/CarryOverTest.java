@@ -104,6 +104,14 @@ class CarryOverTest {
         .isEqualTo(since);
   }
 
+  @Test
+  void keepsVersionsSinceTheMissedReapingIfItsMarkIsATime() {
+    long reaped = 1_800_000_000_000L;
+    assertThat(CarriedVersions.notAfterReaping(Long.MAX_VALUE, reaped)).isEqualTo(reaped);
+    assertThat(CarriedVersions.notAfterReaping(reaped - 10, reaped)).isEqualTo(reaped - 10);
+    assertThat(CarriedVersions.notAfterReaping(reaped, 17)).isEqualTo(reaped);
+  }
+
   private static void put(
       DataDirectory records, DataDirectory hints, int partition, LocalRecord it) {
     Answer ofRecord = new Answer();

@@ -43,6 +43,7 @@ class DrillExamplesTest {
         "a node restarts with the CA of its ring while it joins | 9100 restore-node/later/a/31 reap/keys/a/13 old-disk/latest/a/1",
         "a replaced member returns, and all its peers answer | 9220 stop/one/a/46 replace/one/a/35 old-disk/latest/a/17",
         "peers read an outdated backup before it is judged | 9321 reap/keys/a/32 failed-backup/keep-1/a/75 disaster/two/a/67",
+        "older snapshots merge with the newest backup | 9417 reap/keys/a/57 disaster/all/a/25",
       })
   void findsNoFaultInSequenceThatHadOne(String fault, String steps, @TempDir Path work) {
     assertThat(DrillTest.faults(work, "--replay", steps)).as(fault).isEmpty();

@@ -11,11 +11,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node starts from a snapshot of its last run, which lacks a vote or a write. */
+/** A node starts from a snapshot of its last run, which lacks a vote, a write or a delete. */
 @Tag("long")
 class DiskSnapshotTest {
 
   private static final String KEY = "/types/locks/buckets/b/keys/k";
+  private static final String CARTS = "/buckets/carts/keys/";
 
   @TempDir private Path disks;
   @TempDir private Path snapshots;
@@ -37,7 +38,7 @@ class DiskSnapshotTest {
             ann.post("/types/locks", "{\"props\":{\"gramme_consistent\":true}}").statusCode()
                 < 300);
     waiting().until(() -> ann.get(KEY).statusCode() == 404);
-    takeSnapshotOfBob();
+    takeSnapshotOf("bob");
     assertThat(ann.put(KEY, "held").statusCode()).isEqualTo(204);
     awaitLaterMarkAtAnn(bob);
     nodes.stopAll();
@@ -61,7 +62,7 @@ class DiskSnapshotTest {
     nodes.start(disks, "ann");
     WholeNode bob = nodes.start(disks, "bob");
     nodes.createRing();
-    takeSnapshotOfBob();
+    takeSnapshotOf("bob");
     writeKeys(bob);
     awaitLaterMarkAtAnn(bob);
     nodes.stopAll();
@@ -74,6 +75,42 @@ class DiskSnapshotTest {
     assertThat(disks.resolve("ann/lost-data")).doesNotExist();
   }
 
+  @Test
+  void keepsWritesOfRingThatHasRunFromSnapshotsWhenNewerDiskReturns() throws Exception {
+    nodes.reapQuickly();
+    WholeNode ann = nodes.start(disks, "ann");
+    nodes.start(disks, "bob");
+    nodes.createRing();
+    waiting().until(() -> ann.put(CARTS + "deleted", "old").statusCode() == 204);
+    takeSnapshotOf("ann");
+    takeSnapshotOf("bob");
+    assertThat(ann.delete(CARTS + "deleted").statusCode()).isEqualTo(204);
+    waiting()
+        .until(
+            () -> ann.get(CARTS + "deleted?r=2").headers().firstValue("X-Riak-Vclock").isEmpty());
+    nodes.stopAll();
+    WholeNode rolledBack = nodes.start(snapshots, "ann");
+    nodes.start(snapshots, "bob");
+    waiting().until(() -> rolledBack.put(CARTS + "late?pw=2", "new").statusCode() == 204);
+    waiting().until(() -> Files.notExists(snapshots.resolve("ann/unjudged-since")));
+    nodes.stopAll();
+
+    WholeNode newer = nodes.start(disks, "bob");
+    WholeNode outdated = nodes.start(snapshots, "ann");
+    waiting().until(() -> Files.exists(snapshots.resolve("ann/outdated")));
+    nodes.stop(outdated);
+    nodes.move("ann");
+    nodes.start(snapshots, "ann");
+    // The ring knows a later start of bob, so this one restarts too.
+    waiting().until(() -> Files.notExists(disks.resolve("bob/voter-permit")));
+    nodes.stop(newer);
+    nodes.move("bob");
+    WholeNode bob = nodes.start(disks, "bob");
+
+    waiting().until(() -> bob.get(CARTS + "deleted?pr=2&r=2").statusCode() == 404);
+    waiting().until(() -> bob.get(CARTS + "late?pr=2&r=2").body().equals("new"));
+  }
+
   /** Writes so many keys that each member is the primary of some. */
   private static void writeKeys(WholeNode node) {
     for (int i = 0; i < 20; i++) {
@@ -82,8 +119,8 @@ class DiskSnapshotTest {
     }
   }
 
-  private void takeSnapshotOfBob() {
-    waiting().until(() -> new RunningDisk(disks.resolve("bob")).copyTo(snapshots.resolve("bob")));
+  private void takeSnapshotOf(String id) {
+    waiting().until(() -> new RunningDisk(disks.resolve(id)).copyTo(snapshots.resolve(id)));
   }
 
   private void awaitLaterMarkAtAnn(WholeNode bob) throws Exception {

@@ -20,6 +20,7 @@ final class LocalNodes {
   private final Map<String, Integer> ports = new HashMap<>();
   private final List<WholeNode> running = new ArrayList<>();
   private int replicas = 3;
+  private String reaping = "";
 
   static ConditionFactory waiting() {
     return await().atMost(Duration.ofMinutes(1));
@@ -30,12 +31,17 @@ final class LocalNodes {
     replicas = count;
   }
 
+  /** Lets later starts reap a tombstone within seconds. */
+  void reapQuickly() {
+    reaping = "\ngramme.tombstones { grace = 1s, reap-delay = 1s, scan-every = 1s }";
+  }
+
   /** Starts a node with the directory of its name in a folder. Its seed is ann. */
   WholeNode start(Path folder, String id) throws Exception {
     String settings =
         "gramme { node.id = %s, http.port = %d, ring.replicas = %d, seeds = [\"127.0.0.1:%d\"] }"
             .formatted(id, port(id), replicas, port("ann"));
-    WholeNode node = WholeNode.withoutRing(folder.resolve(id), settings);
+    WholeNode node = WholeNode.withoutRing(folder.resolve(id), settings + reaping);
     running.add(node);
 
     return node;

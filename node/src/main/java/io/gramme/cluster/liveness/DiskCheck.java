@@ -38,6 +38,7 @@ public final class DiskCheck {
   private long keptBeside;
   private boolean hasPassed;
   private boolean isEnding;
+  private boolean showsBackup;
   private boolean hasLoggedBackup;
   private int rounds;
 
@@ -46,13 +47,14 @@ public final class DiskCheck {
     this.disk = disk;
   }
 
-  /**
-   * A waiting node passes the agreed mark on, so that an equally old disk does not rely on it. A
-   * backup lacks that mark, so an older disk would follow its stored one, and hide its own age.
-   */
+  /** A waiting node passes the agreed mark on, so that an equally old disk does not rely on it. */
   ReapMark mark() {
-    return (disk.isUnjudgedBackup() ? ReapMark.NEW : disk.mark())
-        .merge(new ReapMark(0, awaitedMark));
+    return (hidesBackup() ? ReapMark.NEW : disk.mark()).merge(new ReapMark(0, awaitedMark));
+  }
+
+  /** No member may rely on a backup while a member that has not answered can be newer. */
+  private boolean hidesBackup() {
+    return disk.isUnjudgedBackup() && !showsBackup;
   }
 
   /**
@@ -77,7 +79,10 @@ public final class DiskCheck {
 
   /** Whether other members must not rely on this disk when they set their data aside. */
   boolean lacksData() {
-    return disk.isEmptied() || disk.hasUnrepairedOutdatedData() || disk.isUnjudgedBackup();
+    return disk.isEmptied()
+        || disk.hasUnrepairedOutdatedData()
+        || disk.isIncompleteBackup()
+        || hidesBackup();
   }
 
   /** Whether a member has outdated data. It sets the data aside and then answers again. */
@@ -108,7 +113,10 @@ public final class DiskCheck {
     // Read before the mark, because a new mark replaces the time.
     boolean isJudged = !disk.isCurrentByTime();
     DiskComparison comparison = new DiskComparison(disk.mark(), List.copyOf(lastAnswers.values()));
-    hasPassed |= isJudged && lastAnswers.size() >= ring.members() - 1 && !comparison.isOutdated();
+    // Two backups can open at once, while each has seen the other only without its mark.
+    boolean mayPass = haveAnswersMarks() || !disk.isUnjudgedBackup() && !showsBackup;
+    boolean haveAllAnswered = lastAnswers.size() >= ring.members() - 1;
+    hasPassed |= isJudged && haveAllAnswered && mayPass && !comparison.isOutdated();
     if (isJudged && !mayKeepData(comparison, ring)) return false;
     if (disk.isUnjudgedBackup() && !judgeBackup(ring)) return false;
     // The disk stores a higher mark only later.
@@ -117,23 +125,35 @@ public final class DiskCheck {
     boolean isAlone = ring.members() == 1;
     if (isAlone || mayFollow(members, ring)) follow(comparison);
     if (!isAlone && members.isEmpty() && ++rounds < ROUNDS_WITHOUT_ANSWER) return true;
-    if (hasPassed) disk.forgetUse();
-    else disk.rememberUse();
+    if (!hasPassed) disk.rememberUse();
+    else if (haveAnswersMarks()) disk.forgetUse();
     disk.serve();
     return true;
   }
 
+  /** A member without a mark can be a backup that hides a newer one. */
+  private boolean haveAnswersMarks() {
+    return lastAnswers.values().stream().allMatch(it -> it.mark().stored() > 0);
+  }
+
   /**
    * Only a member that has kept its disk knows all reapings, and one with a lower mark has not. If
-   * all members have answered and none has, the backup is the best that the ring has.
+   * all members have answered and none has, the backup is the best that the ring has. It then shows
+   * its mark, and waits until each older member has seen that, and so sends it no deleted key.
    *
    * @return false while the node must wait
    */
   private boolean judgeBackup(PeerEndpoints ring) {
-    if (lastAnswers.size() >= ring.members() - 1
-        || lastAnswers.values().stream()
-            .anyMatch(
-                it -> !it.isEmptied() && it.mark().stored() >= Math.max(1, disk.mark().stored()))) {
+    ReapMark own = disk.mark();
+    showsBackup |=
+        lastAnswers.size() >= ring.members() - 1
+            || lastAnswers.values().stream()
+                .anyMatch(it -> !it.isEmptied() && it.mark().stored() >= Math.max(1, own.stored()));
+    boolean isAnyUnaware =
+        lastAnswers.values().stream()
+            .map(ProbeAnswer::mark)
+            .anyMatch(it -> it.isOlderThan(own.agreed()) && it.agreed() < own.agreed());
+    if (showsBackup && !isAnyUnaware) {
       disk.onBackupJudged();
       return true;
     }

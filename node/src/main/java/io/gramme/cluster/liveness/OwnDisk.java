@@ -17,6 +17,11 @@ public interface OwnDisk {
   /** Whether it has kept outdated data under a new mark, and its peers have not repaired it yet. */
   boolean hasUnrepairedOutdatedData();
 
+  /**
+   * Whether it is the backup of a node that lacked records, and its peers have not repaired it yet.
+   */
+  boolean isIncompleteBackup();
+
   /** Whether it is the restored backup of one node, which no member with data has judged yet. */
   boolean isUnjudgedBackup();
 

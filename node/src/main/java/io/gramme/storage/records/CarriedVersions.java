@@ -28,6 +28,9 @@ public record CarriedVersions(long sinceMillis, Set<Integer> partitions) {
 
   private static final long NEVER = Long.MAX_VALUE;
 
+  /** Lower reap marks are no times: version 0.6.0 has counted the reapings. */
+  private static final long YEAR_2001_MILLIS = 1_000_000_000_000L;
+
   /** Receives what stays. */
   public interface Visitor {
     void record(int partition, Key key, LocalRecord record);
@@ -54,6 +57,14 @@ public record CarriedVersions(long sinceMillis, Set<Integer> partitions) {
     if (usedSinceMillis.isEmpty()) return NEVER;
     long reapedMillis = agreed <= startMillis ? agreed : 0;
     return Math.max(usedSinceMillis.getAsLong(), reapedMillis) - grace.toMillis() / 2;
+  }
+
+  /**
+   * Extends {@link #sinceMillis} to all versions since the reaping that the disk has missed. It has
+   * such versions if the whole ring has run from older disks, until a newer one has returned.
+   */
+  public static long notAfterReaping(long sinceMillis, long agreed) {
+    return agreed < YEAR_2001_MILLIS ? sinceMillis : Math.min(sinceMillis, agreed);
   }
 
   /** Whether nothing stays, so that nothing has to be read. */

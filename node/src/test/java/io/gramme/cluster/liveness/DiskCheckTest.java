@@ -23,6 +23,9 @@ class DiskCheckTest {
       new PeerEndpoints(
           RingIdentity.NONE, 1, 3, Map.of(BOB, "bob:8098", CAT, "cat:8098"), Map.of(), true);
 
+  private static final PeerEndpoints OF_BOB =
+      new PeerEndpoints(RingIdentity.NONE, 1, 3, Map.of(ANN, "", CAT, ""), Map.of(), true);
+
   private static final ReapMark OLD = new ReapMark(4, 4);
   private static final PeerEndpoints FOUR =
       new PeerEndpoints(
@@ -350,8 +353,61 @@ class DiskCheckTest {
     assertThat(disk.warnings()).isZero();
   }
 
+  @Test
+  void olderSnapshotsGiveWayToTheNewestBackupBeforeItOpens() {
+    MemoryDisk backup = restored(7);
+    MemoryDisk snapshot = new MemoryDisk(OLD);
+    DiskCheck ann = check(backup);
+    DiskCheck bob = new DiskCheck(BOB, snapshot);
+    ProbeAnswer cat = answer(CAT, ReapMark.NEW, true);
+    bob.mayUsePeers(List.of(cat), OF_BOB);
+    assertThat(bob.mayUsePeers(List.of(shownBy(ann), cat), OF_BOB)).isTrue();
+
+    assertThat(ann.mayUsePeers(List.of(answer(BOB, OLD, false), cat), RING)).isFalse();
+    assertThat(backup.isUnjudgedBackup()).as("bob could still send a deleted key").isTrue();
+    assertThat(bob.mayUsePeers(List.of(shownBy(ann)), OF_BOB)).isFalse();
+    assertThat(snapshot.requests()).isOne();
+    assertThat(snapshot.needed()).isEmpty();
+    assertThat(snapshot.isUsed()).as("bob has taken writes").isTrue();
+
+    assertThat(ann.mayUsePeers(List.of(answer(BOB, ReapMark.NEW, true)), RING)).isTrue();
+    assertThat(backup.isUnjudgedBackup()).isFalse();
+  }
+
+  @Test
+  void olderSnapshotStaysAndWarnsBesideIncompleteBackup() {
+    MemoryDisk backup = restored(7);
+    backup.becomeIncomplete();
+    MemoryDisk snapshot = new MemoryDisk(OLD);
+    DiskCheck ann = check(backup);
+    DiskCheck bob = new DiskCheck(BOB, snapshot);
+    ProbeAnswer cat = answer(CAT, ReapMark.NEW, true);
+    ann.mayUsePeers(List.of(answer(BOB, OLD, false), cat), RING);
+
+    assertThat(bob.mayUsePeers(List.of(shownBy(ann), cat), OF_BOB)).isTrue();
+    assertThat(snapshot.requests()).isZero();
+    assertThat(snapshot.warnings()).isOne();
+    assertThat(ann.mayUsePeers(List.of(answer(BOB, bob.mark(), true)), RING)).isTrue();
+  }
+
+  @Test
+  void backupExchangesNoDataWithMemberThatCanBeAnotherBackup() {
+    DiskCheck ann = check(restored(7));
+    ProbeAnswer cat = answer(CAT, new ReapMark(7, 7), true);
+    assertThat(ann.mayUsePeers(List.of(answer(BOB, ReapMark.NEW, true), cat), RING)).isTrue();
+    ann.mayUsePeers(List.of(cat), RING);
+    assertThat(ann.withheld(RING)).containsExactly(BOB);
+
+    ann.mayUsePeers(List.of(current(BOB)), RING);
+    assertThat(ann.withheld(RING)).isEmpty();
+  }
+
+  private static ProbeAnswer shownBy(DiskCheck ann) {
+    return answer(ANN, ann.mark(), ann.lacksData());
+  }
+
   private static MemoryDisk restored(long mark) {
-    MemoryDisk disk = new MemoryDisk(new ReapMark(mark, 0));
+    MemoryDisk disk = new MemoryDisk(new ReapMark(mark, mark));
     disk.becomeRestored();
     return disk;
   }

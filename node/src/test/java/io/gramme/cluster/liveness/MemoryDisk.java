@@ -19,6 +19,7 @@ final class MemoryDisk implements OwnDisk {
   private Set<Integer> needed = Set.of();
   private boolean isCurrentByTime;
   private boolean isUnjudgedBackup;
+  private boolean isIncompleteBackup;
   private int restarts;
   private int warnings;
 
@@ -34,6 +35,10 @@ final class MemoryDisk implements OwnDisk {
 
   void becomeRestored() {
     isUnjudgedBackup = true;
+  }
+
+  void becomeIncomplete() {
+    isIncompleteBackup = true;
   }
 
   /** The number of restarts that keep the data. */
@@ -99,6 +104,11 @@ final class MemoryDisk implements OwnDisk {
   @Override
   public boolean hasUnrepairedOutdatedData() {
     return warnings > 0;
+  }
+
+  @Override
+  public boolean isIncompleteBackup() {
+    return isIncompleteBackup;
   }
 
   @Override

@@ -100,7 +100,7 @@ public record BackupRestore(Path manifest, Path root, Extent extent, boolean isF
         requireUsable(backup);
         var files =
             DirectoryFiles.ofStopped(root, newIdentity(backup, now, randomness), randomness);
-        files.apply(Loss.RESTORE, DirectoryFiles.RESTORED + backup.name());
+        files.apply(Loss.RESTORE, reasonOfRepair(backup));
         BackupJournal journal = journalOf(backup);
         keepLevels(journal);
         if (extent == Extent.WHOLE_RING) beginHistory(backup, now, randomness);
@@ -122,6 +122,14 @@ public record BackupRestore(Path manifest, Path root, Extent extent, boolean isF
     } catch (IOException e) {
       throw new StorageFailedException("restoring " + root + ": " + FileOwner.explain(e, root), e);
     }
+  }
+
+  /** The restore of a whole ring has checked that the other backups fill the gaps of this one. */
+  private String reasonOfRepair(BackupManifest backup) {
+    boolean isIncomplete = extent == Extent.ONE_NODE && backup.origin().needsRepair();
+    return DirectoryFiles.RESTORED
+        + backup.name()
+        + (isIncomplete ? DirectoryFiles.INCOMPLETE : "");
   }
 
   /**
@@ -150,8 +158,7 @@ public record BackupRestore(Path manifest, Path root, Extent extent, boolean isF
     if (!isForced) KeptData.recordUnjudgedBackup(root);
     if (isForced) ReapMarkFile.create(root, ReapMark.NEW);
     else if (backup.history().isPresent())
-      ReapMarkFile.create(
-          root, ReapMark.FIRST.merge(new ReapMark(backup.history().get().reapMark(), 0)));
+      ReapMarkFile.create(root, ReapMark.FIRST.merge(backup.history().get().reapMark()));
     else ReapMarkFile.createByTime(root, backup.takenMillis() + backup.ringInfo().graceMillis());
   }
 

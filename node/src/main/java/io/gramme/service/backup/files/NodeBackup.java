@@ -214,9 +214,7 @@ public record NodeBackup(
     // A disk has each tombstone before the mark of its reaping, so the mark precedes the records.
     BackupHistory history =
         new BackupHistory(
-            ringIn(staging),
-            directory.reaping().mark().stored(),
-            directory.reaping().changedMillis());
+            ringIn(staging), directory.reaping().mark(), directory.reaping().changedMillis());
     DatabaseSnapshot.PauseTimes ofHints =
         hints.copyDatabase(staging.resolve("hints").resolve("db"));
     DatabaseSnapshot.PauseTimes ofRecords = directory.copyDatabase(staging.resolve("db"));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gramme.core.model.NodeId;
+import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.RingIdentity;
 import io.gramme.storage.DiskFormat;
@@ -170,7 +171,7 @@ class BackupHistoriesTest {
   }
 
   private static Optional<BackupHistory> history(RingIdentity ring, long reapedMillis) {
-    return Optional.of(new BackupHistory(ring, 1, reapedMillis));
+    return Optional.of(new BackupHistory(ring, ReapMark.FIRST, reapedMillis));
   }
 
   private static BackupManifest manifest(

@@ -281,13 +281,26 @@ class NodeBackupTest {
   @Test
   void restoredDirectoryHasTheReapMarkOfItsBackup() {
     Running node = running("node", EngineChoice.AUTO);
-    node.directory.reaping().store(new ReapMark(7, 7));
+    node.directory.reaping().store(new ReapMark(7, 6));
 
     DataDirectory restored = restoredFrom(node.backup(ALL), "restored", EngineChoice.AUTO);
 
-    assertThat(restored.reaping().mark().stored()).isEqualTo(7);
+    assertThat(restored.reaping().mark()).isEqualTo(new ReapMark(7, 6));
     assertThat(restored.repairs().isRestored()).isTrue();
     assertThat(restored.reaping().isCurrentAt(nowMillis)).isFalse();
+  }
+
+  @Test
+  void restoredDirectoryIsIncompleteIfItsNodeWasNotRepaired() {
+    Running node = running("node", EngineChoice.AUTO);
+    DataDirectory early = restoredFrom(node.backup(ALL), "early", EngineChoice.AUTO);
+    node.directory.repairs().pending().forEach(node.directory.repairs()::complete);
+    DataDirectory late = restoredFrom(node.backup(ALL), "late", EngineChoice.AUTO);
+
+    assertThat(late.repairs().isIncompleteBackup()).isFalse();
+    assertThat(early.repairs().isIncompleteBackup()).isTrue();
+    early.repairs().pending().forEach(early.repairs()::complete);
+    assertThat(early.repairs().isIncompleteBackup()).isFalse();
   }
 
   @Test
