@@ -86,7 +86,7 @@
 
     <!-- The part of the tests that runs, and its expressions of JUnit tags; see docs/develop/testing.md. -->
     <test.part>first</test.part>
-    <test.tags.later>cluster | upgrade | ring | outages | disks | histories | ports | start | security | copies | tools</test.tags.later>
+    <test.tags.later>cluster | upgrade | ring | outages | console | formats | disks | histories | ports | start | security | copies | tools</test.tags.later>
     <test.tags>!(${test.tags.later}) | core-rule</test.tags>
     <test.length>!long</test.length>
 
@@ -327,7 +327,7 @@
                   <rules>
                     <requireProperty>
                       <property>share</property>
-                      <regex>fixed|upgrade|ring|outages|disks|histories|ports|start|security|copies|tools|long</regex>
+                      <regex>fixed|upgrade|ring|outages|console|formats|disks|histories|ports|start|security|copies|tools|long</regex>
                     </requireProperty>
                   </rules>
                 </configuration>

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** The web console lists buckets, their keys and their changes. */
-@Tag("outages")
+@Tag("console")
 class BucketViewTest extends InBrowser {
 
   @Test

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /** The Cluster view of the web console, and what holds for all its views. */
-@Tag("outages")
+@Tag("console")
 class ClusterViewTest extends InBrowser {
 
   @Test

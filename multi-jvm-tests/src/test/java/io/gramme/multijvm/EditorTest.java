@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A save in the web console changes only what the user has changed. */
-@Tag("outages")
+@Tag("console")
 class EditorTest extends InBrowser {
 
   private static final String KEYS = "default/buckets/page-saves/keys/";

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** The web console shows and edits the value of a key. */
-@Tag("outages")
+@Tag("console")
 class KeyViewTest extends InBrowser {
 
   @Test

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The page for operators shows problems of real nodes, and a new member. */
 @TestMethodOrder(OrderAnnotation.class)
-@Tag("outages")
+@Tag("console")
 class ProblemsOnPageTest {
 
   /** Small and slow slices, so that a transfer lasts for some seconds. */

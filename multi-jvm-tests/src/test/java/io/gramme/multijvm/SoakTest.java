@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -19,13 +20,38 @@ class SoakTest {
   /** The script ends by itself, with a reason, if the ring does not heal. */
   private static final long TIMEOUT_MINUTES = 20;
 
+  private static final List<String> FAULTS_OF_TWO_ROUNDS =
+      List.of(
+          "short pause",
+          "long pause",
+          "kill",
+          "partition",
+          "lost disk",
+          "leave",
+          "replacement",
+          "power loss",
+          "failed sync");
+
   @Test
+  @Timeout(value = TIMEOUT_MINUTES + 1, unit = TimeUnit.MINUTES)
+  void historyOfTwoRoundsHasNoViolation(@TempDir Path folder)
+      throws IOException, InterruptedException {
+    assertThat(summaryOfPassedRun(folder, 2)).contains(FAULTS_OF_TWO_ROUNDS);
+  }
+
+  @Test
+  @Tag("long")
   @Timeout(value = TIMEOUT_MINUTES + 1, unit = TimeUnit.MINUTES)
   void historyHasNoViolationUnderEveryKindOfFault(@TempDir Path folder)
       throws IOException, InterruptedException {
+    assertThat(summaryOfPassedRun(folder, 4)).contains(FAULTS_OF_TWO_ROUNDS).contains("join");
+  }
+
+  private static String summaryOfPassedRun(Path folder, int minutes)
+      throws IOException, InterruptedException {
     Path output = folder.resolve("output");
     ProcessBuilder command =
-        new ProcessBuilder("scripts/soak", "--seed", "1", "--minutes", "4")
+        new ProcessBuilder("scripts/soak", "--seed", "1", "--minutes", Integer.toString(minutes))
             .directory(Path.of("..").toFile())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
@@ -37,10 +63,8 @@ class SoakTest {
 
     String summary = Files.readString(output);
     assertThat(exitCode).as(summary).isZero();
-    assertThat(summary)
-        .contains("short pause", "long pause", "kill", "partition", "lost disk", "leave", "join")
-        .contains("replacement", "power loss", "failed sync")
-        .endsWith("verdict       passed\n");
+    assertThat(summary).endsWith("verdict       passed\n");
+    return summary;
   }
 
   private static Map<String, String> environment(Ports ports) {

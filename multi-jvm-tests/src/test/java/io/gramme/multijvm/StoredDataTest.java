@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The data directories, backups and exports of each release open whole. {@code src/test/releases}
  * has the samples, and its README describes them.
  */
-@Tag("disks")
+@Tag("formats")
 class StoredDataTest {
 
   private static final Path SAMPLES = Path.of("src", "test", "releases");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** The web console overwrites no value, and discards no text, without a deliberate step. */
-@Tag("outages")
+@Tag("console")
 class UnsavedTextTest extends InBrowser {
 
   private static final String BUCKET = "default/buckets/page-drafts/keys";
