@@ -73,7 +73,7 @@
          of Riak's client needs the two open packages. -->
     <test.jvm.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --add-exports java.base/sun.security.tools.keytool=ALL-UNNAMED --add-opens java.base/java.nio=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED</test.jvm.args>
 
-    <!-- Without the optimizing compiler, the password of a key store takes a tenth of a second for each key. -->
+    <!-- Without the optimizing compiler, hashing the password of a key store is slow. -->
     <test.keystores>-Dkeystore.pkcs12.keyPbeIterationCount=1 -Dkeystore.pkcs12.certPbeIterationCount=1 -Dkeystore.pkcs12.macIterationCount=1</test.keystores>
 
     <!-- Time limits of one test and of all tests of a module. A test at its limit fails with a thread dump. -->
