@@ -19,17 +19,18 @@ import org.slf4j.LoggerFactory;
  * <p>A snapshot looks like the disk of a crashed node, so one rule judges every disk, restored or
  * not. The first members that answer can be empty or outdated too, so each further member judges
  * the disk again. Until all have, the disk exchanges data only with those that share its age. A
- * restored node knows that its data can be outdated, and waits instead. Not thread-safe.
+ * restored node waits instead; see {@link BackupWait}. Not thread-safe.
  */
 public final class DiskCheck {
 
   private static final Logger LOG = LoggerFactory.getLogger(DiskCheck.class);
 
   /** The first round may have started before the node read its ring. */
-  private static final int ROUNDS_WITHOUT_ANSWER = 2;
+  static final int ROUNDS_WITHOUT_ANSWER = 2;
 
   private final NodeId self;
   private final OwnDisk disk;
+  private final BackupWait backup;
   private final Set<NodeId> withoutMark = new HashSet<>();
   private final Map<NodeId, ProbeAnswer> lastAnswers = new HashMap<>();
   private long highestAgreed;
@@ -38,23 +39,17 @@ public final class DiskCheck {
   private long keptBeside;
   private boolean hasPassed;
   private boolean isEnding;
-  private boolean showsBackup;
-  private boolean hasLoggedBackup;
   private int rounds;
 
   public DiskCheck(NodeId self, OwnDisk disk) {
     this.self = self;
     this.disk = disk;
+    this.backup = new BackupWait(self, disk);
   }
 
   /** A waiting node passes the agreed mark on, so that an equally old disk does not rely on it. */
   ReapMark mark() {
-    return (hidesBackup() ? ReapMark.NEW : disk.mark()).merge(new ReapMark(0, awaitedMark));
-  }
-
-  /** No member may rely on a backup while a member that has not answered can be newer. */
-  private boolean hidesBackup() {
-    return disk.isUnjudgedBackup() && !showsBackup;
+    return (backup.hidesMark() ? ReapMark.NEW : disk.mark()).merge(new ReapMark(0, awaitedMark));
   }
 
   /**
@@ -82,7 +77,7 @@ public final class DiskCheck {
     return disk.isEmptied()
         || disk.hasUnrepairedOutdatedData()
         || disk.isIncompleteBackup()
-        || hidesBackup();
+        || backup.hidesMark();
   }
 
   /** Whether a member has outdated data. It sets the data aside and then answers again. */
@@ -114,11 +109,11 @@ public final class DiskCheck {
     boolean isJudged = !disk.isCurrentByTime();
     DiskComparison comparison = new DiskComparison(disk.mark(), List.copyOf(lastAnswers.values()));
     // Two backups can open at once, while each has seen the other only without its mark.
-    boolean mayPass = haveAnswersMarks() || !disk.isUnjudgedBackup() && !showsBackup;
+    boolean mayPass = haveAnswersMarks() || !backup.hasBegun();
     boolean haveAllAnswered = lastAnswers.size() >= ring.members() - 1;
     hasPassed |= isJudged && haveAllAnswered && mayPass && !comparison.isOutdated();
     if (isJudged && !mayKeepData(comparison, ring)) return false;
-    if (disk.isUnjudgedBackup() && !judgeBackup(ring)) return false;
+    if (!backup.mayOpen(lastAnswers.values(), haveAllAnswered)) return false;
     // The disk stores a higher mark only later.
     highestAgreed = Math.max(highestAgreed, comparison.agreed());
     hasUsedPeers |= members.stream().anyMatch(it -> !isOutdated(it, ring));
@@ -134,39 +129,6 @@ public final class DiskCheck {
   /** A member without a mark can be a backup that hides a newer one. */
   private boolean haveAnswersMarks() {
     return lastAnswers.values().stream().allMatch(it -> it.mark().stored() > 0);
-  }
-
-  /**
-   * Only a member that has kept its disk knows all reapings, and one with a lower mark has not. If
-   * all members have answered and none has, the backup is the best that the ring has. It then shows
-   * its mark, and waits until each older member has seen that, and so sends it no deleted key.
-   *
-   * @return false while the node must wait
-   */
-  private boolean judgeBackup(PeerEndpoints ring) {
-    ReapMark own = disk.mark();
-    showsBackup |=
-        lastAnswers.size() >= ring.members() - 1
-            || lastAnswers.values().stream()
-                .anyMatch(it -> !it.isEmptied() && it.mark().stored() >= Math.max(1, own.stored()));
-    boolean isAnyUnaware =
-        lastAnswers.values().stream()
-            .map(ProbeAnswer::mark)
-            .anyMatch(it -> it.isOlderThan(own.agreed()) && it.agreed() < own.agreed());
-    if (showsBackup && !isAnyUnaware) {
-      disk.onBackupJudged();
-      return true;
-    }
-    disk.hold();
-    if (!hasLoggedBackup && ++rounds >= ROUNDS_WITHOUT_ANSWER) {
-      hasLoggedBackup = true;
-      LOG.warn(
-          "Node {} is restored from a backup, and serves nothing until a member with data responds,"
-              + " or all members do. Start them, or restore this node with --force; deleted keys"
-              + " can then return",
-          self);
-    }
-    return false;
   }
 
   /**

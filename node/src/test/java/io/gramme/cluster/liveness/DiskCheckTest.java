@@ -1,50 +1,30 @@
 package io.gramme.cluster.liveness;
 
+import static io.gramme.cluster.liveness.DiskAnswers.AFTER_JOIN;
+import static io.gramme.cluster.liveness.DiskAnswers.FIVE;
+import static io.gramme.cluster.liveness.DiskAnswers.FOUR;
+import static io.gramme.cluster.liveness.DiskAnswers.OLD;
+import static io.gramme.cluster.liveness.DiskAnswers.RING;
+import static io.gramme.cluster.liveness.DiskAnswers.afterJoin;
+import static io.gramme.cluster.liveness.DiskAnswers.answer;
+import static io.gramme.cluster.liveness.DiskAnswers.check;
+import static io.gramme.cluster.liveness.DiskAnswers.current;
 import static io.gramme.cluster.ringstate.Nodes.ANN;
 import static io.gramme.cluster.ringstate.Nodes.BOB;
 import static io.gramme.cluster.ringstate.Nodes.CAT;
 import static io.gramme.cluster.ringstate.Nodes.DAN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.core.model.BuildVersion;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.RingIdentity;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DiskCheckTest {
-
-  private static final PeerEndpoints RING =
-      new PeerEndpoints(
-          RingIdentity.NONE, 1, 3, Map.of(BOB, "bob:8098", CAT, "cat:8098"), Map.of(), true);
-
-  private static final PeerEndpoints OF_BOB =
-      new PeerEndpoints(RingIdentity.NONE, 1, 3, Map.of(ANN, "", CAT, ""), Map.of(), true);
-
-  private static final ReapMark OLD = new ReapMark(4, 4);
-  private static final PeerEndpoints FOUR =
-      new PeerEndpoints(
-          RingIdentity.NONE,
-          1,
-          4,
-          Map.of(BOB, "bob:8098", CAT, "cat:8098", DAN, "dan:8098"),
-          Map.of(),
-          true);
-  private static final PeerEndpoints FIVE =
-      new PeerEndpoints(
-          RingIdentity.NONE,
-          1,
-          5,
-          Map.of(BOB, "bob:8098", CAT, "cat:8098", DAN, "dan:8098", new NodeId("eve"), "eve:8098"),
-          Map.of(),
-          true);
-  private static final PeerEndpoints AFTER_JOIN =
-      new PeerEndpoints(RingIdentity.NONE, 2, 3, RING.participants(), Map.of(), true);
 
   @Test
   void setsDataAsideThatIsOlderThanAReapedDelete() {
@@ -204,15 +184,6 @@ class DiskCheckTest {
   }
 
   @Test
-  void backupAndOlderSnapshotDoNotVouchForEachOther() {
-    MemoryDisk snapshot = new MemoryDisk(OLD);
-    DiskCheck backup = check(restored(7));
-    assertThat(backup.mayUsePeers(List.of(answer(BOB, OLD, false)), RING)).isFalse();
-    check(snapshot).mayUsePeers(List.of(answer(BOB, backup.mark(), true)), RING);
-    assertThat(snapshot.mark()).isEqualTo(OLD);
-  }
-
-  @Test
   void waitsWhenTheFirstMemberIsAnEquallyOldOneThatWaits() {
     DiskCheck bob = new DiskCheck(BOB, ofFour());
     bob.mayUsePeers(List.of(current(DAN)), FOUR);
@@ -326,93 +297,6 @@ class DiskCheckTest {
   }
 
   @Test
-  void restoredNodeUsesNoPeerUntilAMemberWithDataHasAnswered() {
-    MemoryDisk disk = restored(7);
-    DiskCheck check = check(disk);
-    for (int i = 0; i < 3; i++) assertThat(check.mayUsePeers(List.of(), FIVE)).isFalse();
-    var others =
-        List.of(
-            answer(BOB, ReapMark.NEW, true),
-            answer(CAT, new ReapMark(7, 0), new DiskCheck(CAT, restored(7)).lacksData()));
-    assertThat(check.mayUsePeers(others, FIVE)).isFalse();
-    assertThat(disk.isServing()).isFalse();
-
-    assertThat(check.mayUsePeers(List.of(current(DAN)), FIVE)).isTrue();
-    assertThat(disk.isServing()).isTrue();
-    assertThat(check(disk).mayUsePeers(List.of(), FIVE)).as("the next start").isTrue();
-  }
-
-  @Test
-  void restoredNodeServesWhenAllMembersLackData() {
-    MemoryDisk disk = restored(4);
-    DiskCheck check = check(disk);
-    assertThat(check.mayUsePeers(List.of(answer(BOB, ReapMark.NEW, true)), RING)).isFalse();
-
-    assertThat(check.mayUsePeers(List.of(answer(CAT, ReapMark.NEW, true)), RING)).isTrue();
-    assertThat(disk.isServing()).isTrue();
-    assertThat(disk.warnings()).isZero();
-  }
-
-  @Test
-  void olderSnapshotsGiveWayToTheNewestBackupBeforeItOpens() {
-    MemoryDisk backup = restored(7);
-    MemoryDisk snapshot = new MemoryDisk(OLD);
-    DiskCheck ann = check(backup);
-    DiskCheck bob = new DiskCheck(BOB, snapshot);
-    ProbeAnswer cat = answer(CAT, ReapMark.NEW, true);
-    bob.mayUsePeers(List.of(cat), OF_BOB);
-    assertThat(bob.mayUsePeers(List.of(shownBy(ann), cat), OF_BOB)).isTrue();
-
-    assertThat(ann.mayUsePeers(List.of(answer(BOB, OLD, false), cat), RING)).isFalse();
-    assertThat(backup.isUnjudgedBackup()).as("bob could still send a deleted key").isTrue();
-    assertThat(bob.mayUsePeers(List.of(shownBy(ann)), OF_BOB)).isFalse();
-    assertThat(snapshot.requests()).isOne();
-    assertThat(snapshot.needed()).isEmpty();
-    assertThat(snapshot.isUsed()).as("bob has taken writes").isTrue();
-
-    assertThat(ann.mayUsePeers(List.of(answer(BOB, ReapMark.NEW, true)), RING)).isTrue();
-    assertThat(backup.isUnjudgedBackup()).isFalse();
-  }
-
-  @Test
-  void olderSnapshotStaysAndWarnsBesideIncompleteBackup() {
-    MemoryDisk backup = restored(7);
-    backup.becomeIncomplete();
-    MemoryDisk snapshot = new MemoryDisk(OLD);
-    DiskCheck ann = check(backup);
-    DiskCheck bob = new DiskCheck(BOB, snapshot);
-    ProbeAnswer cat = answer(CAT, ReapMark.NEW, true);
-    ann.mayUsePeers(List.of(answer(BOB, OLD, false), cat), RING);
-
-    assertThat(bob.mayUsePeers(List.of(shownBy(ann), cat), OF_BOB)).isTrue();
-    assertThat(snapshot.requests()).isZero();
-    assertThat(snapshot.warnings()).isOne();
-    assertThat(ann.mayUsePeers(List.of(answer(BOB, bob.mark(), true)), RING)).isTrue();
-  }
-
-  @Test
-  void backupExchangesNoDataWithMemberThatCanBeAnotherBackup() {
-    DiskCheck ann = check(restored(7));
-    ProbeAnswer cat = answer(CAT, new ReapMark(7, 7), true);
-    assertThat(ann.mayUsePeers(List.of(answer(BOB, ReapMark.NEW, true), cat), RING)).isTrue();
-    ann.mayUsePeers(List.of(cat), RING);
-    assertThat(ann.withheld(RING)).containsExactly(BOB);
-
-    ann.mayUsePeers(List.of(current(BOB)), RING);
-    assertThat(ann.withheld(RING)).isEmpty();
-  }
-
-  private static ProbeAnswer shownBy(DiskCheck ann) {
-    return answer(ANN, ann.mark(), ann.lacksData());
-  }
-
-  private static MemoryDisk restored(long mark) {
-    MemoryDisk disk = new MemoryDisk(new ReapMark(mark, mark));
-    disk.becomeRestored();
-    return disk;
-  }
-
-  @Test
   void outdatedDataWaitsUntilEachPartitionHasACurrentReplica() {
     MemoryDisk disk = new MemoryDisk(OLD);
     disk.place(ANN, BOB, CAT, DAN, new NodeId("eve"));
@@ -436,41 +320,5 @@ class DiskCheckTest {
     assertThat(check(disk).mayUsePeers(List.of(current(BOB)), RING)).isTrue();
     assertThat(disk.mark()).isEqualTo(new ReapMark(7, 7));
     assertThat(disk.warnings()).isZero();
-  }
-
-  private static DiskCheck check(OwnDisk disk) {
-    return new DiskCheck(ANN, disk);
-  }
-
-  private static ProbeAnswer current(NodeId id) {
-    return answer(id, new ReapMark(7, 7), false);
-  }
-
-  private static ProbeAnswer afterJoin(NodeId id, ReapMark mark) {
-    return answer(id, AFTER_JOIN, mark, false);
-  }
-
-  private static ProbeAnswer answer(NodeId id, ReapMark mark, boolean isEmptied) {
-    return answer(id, RING, mark, isEmptied);
-  }
-
-  private static ProbeAnswer answer(
-      NodeId id, PeerEndpoints ring, ReapMark mark, boolean isEmptied) {
-    return new ProbeAnswer(
-        id,
-        1,
-        "",
-        "",
-        0,
-        id + ":8098",
-        "disk",
-        ring.epoch(),
-        RingIdentity.NONE,
-        FormatVersions.OURS,
-        BuildVersion.OURS.number(),
-        Set.of(),
-        mark,
-        isEmptied,
-        0);
   }
 }
