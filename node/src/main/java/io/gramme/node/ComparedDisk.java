@@ -9,6 +9,7 @@ import io.gramme.replica.vnode.Fences;
 import io.gramme.service.NodeView;
 import io.gramme.storage.CarryOver;
 import io.gramme.storage.DataDirectory;
+import io.gramme.storage.DiskFormat;
 import io.gramme.storage.files.StorageFailedException;
 import io.gramme.storage.records.CarriedVersions;
 import java.time.Duration;
@@ -205,14 +206,18 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
   @Override
   public void setAside(String reason, long agreed, Set<Integer> needed) {
     LOG.error("The data of this node is outdated: {}. The node sets it aside and restarts", reason);
-    long sinceMillis =
-        CarriedVersions.sinceMillis(
-            directory.keptData().usedSinceMillis(), agreed, startMillis, grace);
-    // Before format 6, a mark can be far below its time. A waiting backup has taken no writes.
-    if (directory.format().isLatest() && !isUnjudgedBackup())
-      sinceMillis = CarriedVersions.notAfterReaping(sinceMillis, agreed);
-    new CarryOver(directory).request(new CarriedVersions(sinceMillis, needed));
+    new CarryOver(directory).request(new CarriedVersions(carriedSinceMillis(agreed), needed));
     directory.requestSetAside(reason);
     restart.run();
+  }
+
+  private long carriedSinceMillis(long agreed) {
+    long beforeUse =
+        CarriedVersions.beforeUseMillis(
+            directory.keptData().usedSinceMillis(), agreed, startMillis, grace);
+    DiskFormat format = directory.format();
+    // Beside members of 0.6.0, no time bounds the reapings. A waiting backup has taken no writes.
+    if (!format.isLatest() || isUnjudgedBackup()) return beforeUse;
+    return Math.min(beforeUse, CarriedVersions.afterReapingMillis(agreed, format.firstHorizon()));
   }
 }

@@ -5,6 +5,7 @@ import static io.gramme.storage.Cart.holding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.core.causality.DotSequence;
+import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.model.Durability;
 import io.gramme.core.model.NodeId;
@@ -99,17 +100,24 @@ class CarryOverTest {
   })
   void keepsVersionsFromAfterTheLastReaping(String name, long used, long agreed, long since) {
     assertThat(
-            CarriedVersions.sinceMillis(OptionalLong.of(used), agreed, 1000, Duration.ofMillis(20)))
+            CarriedVersions.beforeUseMillis(
+                OptionalLong.of(used), agreed, 1000, Duration.ofMillis(20)))
         .as(name)
         .isEqualTo(since);
   }
 
-  @Test
-  void keepsVersionsSinceTheMissedReapingIfItsMarkIsATime() {
-    long reaped = 1_800_000_000_000L;
-    assertThat(CarriedVersions.notAfterReaping(Long.MAX_VALUE, reaped)).isEqualTo(reaped);
-    assertThat(CarriedVersions.notAfterReaping(reaped - 10, reaped)).isEqualTo(reaped - 10);
-    assertThat(CarriedVersions.notAfterReaping(reaped, 17)).isEqualTo(reaped);
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "the ring has begun in format 6, 1800000000000, 0, 1800000000000",
+    "the snapshot has switched after the reaping, 1700000000000, 1800000000000, 1700000000000",
+    "version 0.6.0 has counted the reaping, 17, 1700000000000, 1700000000000",
+    "a new disk has copied data of any age, 17, 0, 9223372036854775807"
+  })
+  void keepsVersionsThatNoReapedTombstoneCovers(
+      String name, long agreed, long horizon, long since) {
+    assertThat(CarriedVersions.afterReapingMillis(agreed, HybridTime.ofMillis(horizon)))
+        .as(name)
+        .isEqualTo(since);
   }
 
   private static void put(

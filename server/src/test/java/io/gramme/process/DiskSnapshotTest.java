@@ -4,12 +4,21 @@ import static io.gramme.process.LocalNodes.self;
 import static io.gramme.process.LocalNodes.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.core.model.ReapMark;
+import io.gramme.storage.DirectoryIdentity;
+import io.gramme.storage.DiskFormat;
+import io.gramme.storage.ReapMarkFile;
+import io.gramme.storage.files.DurableFile;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node starts from a snapshot of its last run, which lacks a vote, a write or a delete. */
 @Tag("long")
@@ -17,6 +26,9 @@ class DiskSnapshotTest {
 
   private static final String KEY = "/types/locks/buckets/b/keys/k";
   private static final String CARTS = "/buckets/carts/keys/";
+
+  /** Version 0.6.0 counts its reapings. */
+  private static final ReapMark COUNTED_MARK = new ReapMark(9, 9);
 
   @TempDir private Path disks;
   @TempDir private Path snapshots;
@@ -75,8 +87,10 @@ class DiskSnapshotTest {
     assertThat(disks.resolve("ann/lost-data")).doesNotExist();
   }
 
-  @Test
-  void keepsWritesOfRingThatHasRunFromSnapshotsWhenNewerDiskReturns() throws Exception {
+  @ParameterizedTest(name = "from before an upgrade: {0}")
+  @ValueSource(booleans = {false, true})
+  void keepsWritesOfRingThatHasRunFromSnapshotsWhenNewerDiskReturns(boolean isBeforeUpgrade)
+      throws Exception {
     nodes.reapQuickly();
     WholeNode ann = nodes.start(disks, "ann");
     nodes.start(disks, "bob");
@@ -89,8 +103,13 @@ class DiskSnapshotTest {
         .until(
             () -> ann.get(CARTS + "deleted?r=2").headers().firstValue("X-Riak-Vclock").isEmpty());
     nodes.stopAll();
+    if (isBeforeUpgrade) {
+      for (String id : List.of("ann", "bob")) undoFormatSwitch(snapshots.resolve(id));
+      ReapMarkFile.create(disks.resolve("bob"), COUNTED_MARK);
+    }
     WholeNode rolledBack = nodes.start(snapshots, "ann");
     nodes.start(snapshots, "bob");
+    waiting().until(() -> identityIn(snapshots.resolve("ann")).format().isLatest());
     waiting().until(() -> rolledBack.put(CARTS + "late?pw=2", "new").statusCode() == 204);
     waiting().until(() -> Files.notExists(snapshots.resolve("ann/unjudged-since")));
     nodes.stopAll();
@@ -109,6 +128,24 @@ class DiskSnapshotTest {
 
     waiting().until(() -> bob.get(CARTS + "deleted?pr=2&r=2").statusCode() == 404);
     waiting().until(() -> bob.get(CARTS + "late?pr=2&r=2").body().equals("new"));
+  }
+
+  private static void undoFormatSwitch(Path directory) throws IOException {
+    DirectoryIdentity it = identityIn(directory);
+    new DirectoryIdentity(
+            it.node(),
+            it.directory(),
+            it.startCount(),
+            it.incarnation(),
+            it.clean(),
+            it.suspect(),
+            it.boot(),
+            DiskFormat.SHARED)
+        .writeTo(new DurableFile(directory.resolve("identity")));
+  }
+
+  private static DirectoryIdentity identityIn(Path directory) throws IOException {
+    return DirectoryIdentity.readFrom(new DurableFile(directory.resolve("identity")));
   }
 
   /** Writes so many keys that each member is the primary of some. */

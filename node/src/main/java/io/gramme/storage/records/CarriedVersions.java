@@ -1,6 +1,7 @@
 package io.gramme.storage.records;
 
 import io.gramme.core.causality.DotSequence;
+import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Key;
@@ -52,7 +53,7 @@ public record CarriedVersions(long sinceMillis, Set<Integer> partitions) {
    * @param agreed the mark of the last reaping. It counts as its time unless a clock was ahead
    * @param startMillis the start of this process
    */
-  public static long sinceMillis(
+  public static long beforeUseMillis(
       OptionalLong usedSinceMillis, long agreed, long startMillis, Duration grace) {
     if (usedSinceMillis.isEmpty()) return NEVER;
     long reapedMillis = agreed <= startMillis ? agreed : 0;
@@ -60,11 +61,15 @@ public record CarriedVersions(long sinceMillis, Set<Integer> partitions) {
   }
 
   /**
-   * Extends {@link #sinceMillis} to all versions since the reaping that the disk has missed. It has
-   * such versions if the whole ring has run from older disks, until a newer one has returned.
+   * A time after each reaped tombstone, for a disk in format 6. It has later versions if the whole
+   * ring has run from older disks, until a newer one has returned.
+   *
+   * @param agreed the mark of the last reaping
+   * @param firstHorizon of the disk. It bounds the tombstones of a reaping whose mark is no time
    */
-  public static long notAfterReaping(long sinceMillis, long agreed) {
-    return agreed < YEAR_2001_MILLIS ? sinceMillis : Math.min(sinceMillis, agreed);
+  public static long afterReapingMillis(long agreed, HybridTime firstHorizon) {
+    long millis = agreed < YEAR_2001_MILLIS ? firstHorizon.millis() : agreed;
+    return millis < YEAR_2001_MILLIS ? NEVER : millis;
   }
 
   /** Whether nothing stays, so that nothing has to be read. */
