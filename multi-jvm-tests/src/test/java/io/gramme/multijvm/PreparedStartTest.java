@@ -22,7 +22,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /** A node starts with and without a class archive. */
 @TestMethodOrder(OrderAnnotation.class)
-@Tag("start")
+@Tag("disks")
 final class PreparedStartTest {
 
   private static final Path ROOM = Path.of("target", "prepared").toAbsolutePath();
