@@ -371,7 +371,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
 
   private Behavior<Command> onRingStatePublished(RingStatePublished message) {
     // Peers use these paths as soon as the answers to their probes name the ring.
-    NodeRefs.openPaths(message.state().identity(), getContext());
+    NodeRefs.openPaths(message.state().identity(), dependencies.self().startCount(), getContext());
     dependencies.view().publishState(message.state());
     if (message.state().isBlank()) {
       catalogs.onNoRing();

@@ -44,6 +44,7 @@ class DrillExamplesTest {
         "a replaced member returns, and all its peers answer | 9220 stop/one/a/46 replace/one/a/35 old-disk/latest/a/17",
         "peers read an outdated backup before it is judged | 9321 reap/keys/a/32 failed-backup/keep-1/a/75 disaster/two/a/67",
         "older snapshots merge with the newest backup | 9417 reap/keys/a/57 disaster/all/a/25",
+        "peers send to an old disk at the address of the last start | 14 reap/keys/a/42 empty/interrupted/a/80 reap/keys/a/13 export/all/a/61 reap/keys/a/72 backup/all/a/6 write/values/a/61 stop/one/a/85 failed-backup/all/a/39 move/all/a/9 reap/keys/a/84 old-disk/latest/a/56",
       })
   void findsNoFaultInSequenceThatHadOne(String fault, String steps, @TempDir Path work) {
     assertThat(DrillTest.faults(work, "--replay", steps)).as(fault).isEmpty();

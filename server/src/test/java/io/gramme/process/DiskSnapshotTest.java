@@ -4,15 +4,18 @@ import static io.gramme.process.LocalNodes.self;
 import static io.gramme.process.LocalNodes.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.cluster.liveness.Suspicions;
 import io.gramme.core.model.ReapMark;
 import io.gramme.storage.DirectoryIdentity;
 import io.gramme.storage.DiskFormat;
 import io.gramme.storage.ReapMarkFile;
 import io.gramme.storage.files.DurableFile;
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +29,8 @@ class DiskSnapshotTest {
 
   private static final String KEY = "/types/locks/buckets/b/keys/k";
   private static final String CARTS = "/buckets/carts/keys/";
+  private static final List<String> SOME_CARTS =
+      IntStream.range(0, 12).mapToObj(i -> CARTS + i).toList();
 
   /** Version 0.6.0 counts its reapings. */
   private static final ReapMark COUNTED_MARK = new ReapMark(9, 9);
@@ -99,9 +104,7 @@ class DiskSnapshotTest {
     takeSnapshotOf("ann");
     takeSnapshotOf("bob");
     assertThat(ann.delete(CARTS + "deleted").statusCode()).isEqualTo(204);
-    waiting()
-        .until(
-            () -> ann.get(CARTS + "deleted?r=2").headers().firstValue("X-Riak-Vclock").isEmpty());
+    waiting().until(() -> isReaped(ann.get(CARTS + "deleted?r=2")));
     nodes.stopAll();
     if (isBeforeUpgrade) {
       for (String id : List.of("ann", "bob")) undoFormatSwitch(snapshots.resolve(id));
@@ -128,6 +131,45 @@ class DiskSnapshotTest {
 
     waiting().until(() -> bob.get(CARTS + "deleted?pr=2&r=2").statusCode() == 404);
     waiting().until(() -> bob.get(CARTS + "late?pr=2&r=2").body().equals("new"));
+  }
+
+  /**
+   * A snapshot that lacks one start takes the Artery port of that start, to which ann still sends.
+   * Without cat, bob cannot set its data aside, so it keeps the values while ann reads.
+   */
+  @Test
+  void takesNoDeletedValueFromSnapshotAtAddressOfLastStart() throws Exception {
+    nodes.useReplicas(2);
+    nodes.reapQuickly();
+    nodes.keepArteryPortsOf("bob");
+    WholeNode ann = nodes.start(disks, "ann");
+    WholeNode first = nodes.start(disks, "bob");
+    WholeNode cat = nodes.start(disks, "cat");
+    nodes.createRing();
+    for (String cart : SOME_CARTS)
+      waiting().until(() -> ann.put(cart + "?pw=2", "old").statusCode() == 204);
+    nodes.stop(first);
+    takeSnapshotOf("bob");
+    WholeNode last = nodes.start(disks, "bob");
+    for (String cart : SOME_CARTS)
+      waiting().until(() -> ann.delete(cart + "?pw=2").statusCode() == 204);
+    for (String cart : SOME_CARTS) waiting().until(() -> isReaped(ann.get(cart + "?pr=2")));
+    nodes.stop(cat);
+    nodes.stop(last);
+
+    nodes.start(snapshots, "bob");
+
+    waiting()
+        .during(Suspicions.TIMEOUT)
+        .failFast(() -> {
+          for (String cart : SOME_CARTS)
+            assertThat(ann.get(cart + "?r=2&timeout=100").body()).as(cart).isNotEqualTo("old");
+        })
+        .until(() -> Files.notExists(snapshots.resolve("bob/outdated")));
+  }
+
+  private static boolean isReaped(HttpResponse<String> read) {
+    return read.statusCode() == 404 && read.headers().firstValue("X-Riak-Vclock").isEmpty();
   }
 
   private static void undoFormatSwitch(Path directory) throws IOException {

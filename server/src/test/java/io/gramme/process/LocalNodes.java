@@ -18,6 +18,7 @@ import org.awaitility.core.ConditionFactory;
 final class LocalNodes {
 
   private final Map<String, Integer> ports = new HashMap<>();
+  private final Map<String, Integer> arteryPorts = new HashMap<>();
   private final List<WholeNode> running = new ArrayList<>();
   private int replicas = 3;
   private String reaping = "";
@@ -36,11 +37,18 @@ final class LocalNodes {
     reaping = "\ngramme.tombstones { grace = 1s, reap-delay = 1s, scan-every = 1s }";
   }
 
+  /** Gives all later starts of a node the same 16 Artery ports, as on a real host. */
+  void keepArteryPortsOf(String id) {
+    arteryPorts.put(id, ReservedPorts.next());
+  }
+
   /** Starts a node with the directory of its name in a folder. Its seed is ann. */
   WholeNode start(Path folder, String id) throws Exception {
     String settings =
         "gramme { node.id = %s, http.port = %d, ring.replicas = %d, seeds = [\"127.0.0.1:%d\"] }"
             .formatted(id, port(id), replicas, port("ann"));
+    if (arteryPorts.containsKey(id))
+      settings += "\ngramme.artery.base-port = " + arteryPorts.get(id);
     WholeNode node = WholeNode.withoutRing(folder.resolve(id), settings + reaping);
     running.add(node);
 

@@ -104,7 +104,6 @@ record PeerTable(
   }
 
   private RingPaths pathsOf(ProbeAnswer answer) {
-
     return answer.ring().isNone() && endpoints.participants().containsKey(answer.id())
         ? RingPaths.ofEmptyMember(endpoints.identity())
         : RingPaths.of(answer.ring());
@@ -164,7 +163,10 @@ record PeerTable(
     return endpoints.mayJoin() ? endpoints.members() : 0;
   }
 
-  /** The peers that are reachable from this node, and their addresses. */
+  /**
+   * The peers that are reachable from this node, and their addresses. Before format 6, a peer can
+   * run 0.6.0, which has no path for its start.
+   */
   Peers peers(Function<PeerAddresses.Entry, ClusterReport> reports, long nowMillis) {
     return addresses.peers((id, entry) ->
         new Peers.Peer(
@@ -172,7 +174,7 @@ record PeerTable(
             entry.address(),
             entry.isReachable(reports.apply(entry), nowMillis),
             false,
-            entry.paths()));
+            writesFormat6 ? entry.paths().ofStart(entry.startCount()) : entry.paths()));
   }
 
   /**

@@ -21,11 +21,10 @@ public record Peers(Map<NodeId, Peer> byId) {
   /**
    * One peer.
    *
-   * @param address of its actors, {@code pekko://system@host:port}. It has no start count, so that
-   *     it reaches the current start
+   * @param address of its actors, {@code pekko://system@host:port}
    * @param isReachable according to this node only (Dynamo §4.8: failure detection is local)
    * @param isSuspected whether the peer became unreachable a moment ago, so that it may be alive
-   * @param paths lead to its actors only while the address belongs to this ring
+   * @param paths lead to its actors only while the address belongs to this ring and start
    */
   public record Peer(
       NodeId id, String address, boolean isReachable, boolean isSuspected, RingPaths paths) {

@@ -6,7 +6,8 @@ import java.util.List;
 /**
  * The beginnings of the paths of a peer's actors. Pekko delivers queued messages to any process
  * that takes an address. A path therefore leads through an idle actor that is named after the ring,
- * as in {@code /user/ring-1f0c…/../vnodes}. At a node of another ring, it leads nowhere.
+ * as in {@code /user/ring-1f0c…/../vnodes}. At a node of another ring, it leads nowhere. A second
+ * idle actor is named after the start of the node.
  *
  * @param forData for all actors but those of the ring state
  * @param forGossip differs only for a member that has not received the ring yet
@@ -30,9 +31,21 @@ public record RingPaths(String forData, String forGossip) {
     return new RingPaths(of(ring).forData, of(RingIdentity.NONE).forGossip);
   }
 
+  /**
+   * These paths, with data only for one start. A snapshot takes the port of the start that has
+   * followed it, and must answer no peer that has not compared its reap mark.
+   */
+  RingPaths ofStart(long startCount) {
+    return new RingPaths(forData + actorName(startCount) + "/../", forGossip);
+  }
+
   /** The idle actors of a node of a ring: one is for peers that lack its founders. */
-  static List<String> actorNames(RingIdentity ring) {
-    return List.of(actorName(ring), actorName(RingIdentity.of(ring.root())));
+  static List<String> actorNames(RingIdentity ring, long startCount) {
+    return List.of(actorName(ring), actorName(RingIdentity.of(ring.root())), actorName(startCount));
+  }
+
+  private static String actorName(long startCount) {
+    return "start-" + startCount;
   }
 
   private static String actorName(RingIdentity ring) {

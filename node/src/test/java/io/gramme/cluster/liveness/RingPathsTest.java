@@ -3,6 +3,7 @@ package io.gramme.cluster.liveness;
 import static io.gramme.cluster.ringstate.Nodes.ANN;
 import static io.gramme.cluster.ringstate.Nodes.BOB;
 import static io.gramme.cluster.ringstate.Nodes.founded;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -27,6 +28,7 @@ class RingPathsTest {
   private static final RingIdentity RELEASED = founded(ANN, BOB).identity();
   private static final RingIdentity OURS = RELEASED.foundedBy(List.of("ours"));
   private static final RingIdentity THEIRS = RELEASED.foundedBy(List.of("theirs"));
+  private static final long START = 7;
   private static final Config REMOTE =
       ConfigFactory.parseString(
               """
@@ -67,6 +69,22 @@ class RingPathsTest {
   }
 
   @Test
+  void deliversNoDataToAnotherStartAtSameAddress() {
+    open(OURS);
+    refs.on(BOB, peers(answered(OURS, START - 1).inFormat6())).tell("key for the last start");
+    PeerTable reported = table().inFormat6().reported(new NodeStart(BOB, START + 1), address());
+    refs.on(BOB, peers(reported)).tell("key for a member of the Pekko cluster");
+
+    refs.on(BOB, peers(answered(OURS, START).inFormat6())).tell("key");
+    received.expectMessage("key");
+  }
+
+  @Test
+  void namesNoStartWhilePeerCanRunLastRelease() {
+    assertThat(afterAnswer(OURS).peer(BOB)).map(Peers.Peer::paths).contains(RingPaths.of(OURS));
+  }
+
+  @Test
   void deliversDataToEmptyMemberOnceItHasTheRing() {
     open(RingIdentity.NONE);
     Peers peers = afterAnswer(RingIdentity.NONE);
@@ -104,7 +122,7 @@ class RingPathsTest {
       context.spawn(
           Behaviors.monitor(String.class, received.getRef(), Behaviors.ignore()), "inbox");
       return Behaviors.receiveMessage(ring -> {
-        NodeRefs.openPaths(ring, context);
+        NodeRefs.openPaths(ring, START, context);
         received.getRef().tell("open");
         return Behaviors.same();
       });
@@ -121,10 +139,14 @@ class RingPathsTest {
   }
 
   private Peers afterAnswer(RingIdentity ring) {
+    return peers(answered(ring, START));
+  }
+
+  private PeerTable answered(RingIdentity ring, long startCount) {
     var answer =
         new ProbeAnswer(
             BOB,
-            1,
+            startCount,
             address(),
             "",
             0,
@@ -138,7 +160,7 @@ class RingPathsTest {
             ReapMark.NEW,
             false,
             0);
-    return peers(table().answered(new Probed(BOB, "bob:1", answer), 0));
+    return table().answered(new Probed(BOB, "bob:1", answer), 0);
   }
 
   private static PeerTable table() {
