@@ -218,6 +218,6 @@ final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
     DiskFormat format = directory.format();
     // Beside members of 0.6.0, no time bounds the reapings. A waiting backup has taken no writes.
     if (!format.isLatest() || isUnjudgedBackup()) return beforeUse;
-    return Math.min(beforeUse, CarriedVersions.afterReapingMillis(agreed, format.firstHorizon()));
+    return CarriedVersions.notAfterReaping(beforeUse, agreed, format.firstHorizon());
   }
 }

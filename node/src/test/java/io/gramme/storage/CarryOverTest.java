@@ -115,9 +115,13 @@ class CarryOverTest {
   })
   void keepsVersionsThatNoReapedTombstoneCovers(
       String name, long agreed, long horizon, long since) {
-    assertThat(CarriedVersions.afterReapingMillis(agreed, HybridTime.ofMillis(horizon)))
+    HybridTime first = HybridTime.ofMillis(horizon);
+    assertThat(CarriedVersions.notAfterReaping(Long.MAX_VALUE, agreed, first))
         .as(name)
         .isEqualTo(since);
+    assertThat(CarriedVersions.notAfterReaping(since - 10, agreed, first))
+        .as("after an earlier use")
+        .isEqualTo(since - 10);
   }
 
   private static void put(

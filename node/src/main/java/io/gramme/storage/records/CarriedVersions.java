@@ -61,15 +61,16 @@ public record CarriedVersions(long sinceMillis, Set<Integer> partitions) {
   }
 
   /**
-   * A time after each reaped tombstone, for a disk in format 6. It has later versions if the whole
-   * ring has run from older disks, until a newer one has returned.
+   * Extends {@link #beforeUseMillis} to all versions since the last reaping, for a disk in format
+   * 6. It has such versions if the whole ring has run from older disks, until a newer one has
+   * returned.
    *
    * @param agreed the mark of the last reaping
    * @param firstHorizon of the disk. It bounds the tombstones of a reaping whose mark is no time
    */
-  public static long afterReapingMillis(long agreed, HybridTime firstHorizon) {
+  public static long notAfterReaping(long sinceMillis, long agreed, HybridTime firstHorizon) {
     long millis = agreed < YEAR_2001_MILLIS ? firstHorizon.millis() : agreed;
-    return millis < YEAR_2001_MILLIS ? NEVER : millis;
+    return millis < YEAR_2001_MILLIS ? sinceMillis : Math.min(sinceMillis, millis);
   }
 
   /** Whether nothing stays, so that nothing has to be read. */
