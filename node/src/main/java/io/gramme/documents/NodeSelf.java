@@ -59,6 +59,8 @@ public record NodeSelf(
    * @param reapMarkAgreed the highest reap mark that all members store
    * @param emptied whether it started without data and its peers have not restored it yet
    * @param syncMark grows while its disk takes writes; absent before the first
+   * @param startId a random number of this start, which the paths of its actors contain; absent for
+   *     0.6.0
    */
   public record Cluster(
       Optional<String> address,
@@ -68,11 +70,13 @@ public record NodeSelf(
       Optional<Long> reapMark,
       Optional<Long> reapMarkAgreed,
       Optional<Boolean> emptied,
-      Optional<Long> syncMark) {
+      Optional<Long> syncMark,
+      Optional<Integer> startId) {
 
     /** A node whose actors do not run yet. */
     public static final Cluster NONE =
         new Cluster(
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),

@@ -6,6 +6,7 @@ import io.gramme.cluster.buckets.BucketKeeper;
 import io.gramme.cluster.catalog.CatalogKeeper;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.NodeRefs;
+import io.gramme.cluster.liveness.NodeStart;
 import io.gramme.cluster.liveness.PeerEndpoints;
 import io.gramme.cluster.liveness.PeerMonitor;
 import io.gramme.cluster.liveness.Peers;
@@ -69,6 +70,7 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.cluster.typed.Cluster;
 
 /**
  * The parent of a node's actors. It starts them and forwards ring, peer and bucket changes to them.
@@ -371,7 +373,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
 
   private Behavior<Command> onRingStatePublished(RingStatePublished message) {
     // Peers use these paths as soon as the answers to their probes name the ring.
-    NodeRefs.openPaths(message.state().identity(), dependencies.self().startCount(), getContext());
+    int startId = NodeStart.idOf(Cluster.get(getContext().getSystem()).selfMember());
+    NodeRefs.openPaths(message.state().identity(), startId, getContext());
     dependencies.view().publishState(message.state());
     if (message.state().isBlank()) {
       catalogs.onNoRing();

@@ -138,6 +138,7 @@ class FormatSwitchTest {
         Set.of(),
         ReapMark.NEW,
         false,
+        0,
         0);
   }
 }

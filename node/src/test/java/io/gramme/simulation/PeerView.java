@@ -178,6 +178,7 @@ public final class PeerView implements OwnDisk, ReapMarks.Disk {
         Set.of(),
         peer.directory.mark,
         peer.disks.isEmptied(),
+        0,
         0);
   }
 

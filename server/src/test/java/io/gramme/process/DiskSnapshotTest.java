@@ -15,6 +15,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -154,10 +155,11 @@ class DiskSnapshotTest {
     for (String cart : SOME_CARTS)
       waiting().until(() -> ann.delete(cart + "?pw=2").statusCode() == 204);
     for (String cart : SOME_CARTS) waiting().until(() -> isReaped(ann.get(cart + "?pr=2")));
+    Optional<String> address = self(last).cluster().address();
     nodes.stop(cat);
     nodes.stop(last);
 
-    nodes.start(snapshots, "bob");
+    WholeNode old = nodes.start(snapshots, "bob");
 
     waiting()
         .during(Suspicions.TIMEOUT)
@@ -166,6 +168,7 @@ class DiskSnapshotTest {
             assertThat(ann.get(cart + "?r=2&timeout=100").body()).as(cart).isNotEqualTo("old");
         })
         .until(() -> Files.notExists(snapshots.resolve("bob/outdated")));
+    assertThat(self(old).cluster().address()).isPresent().isEqualTo(address);
   }
 
   private static boolean isReaped(HttpResponse<String> read) {

@@ -1,6 +1,7 @@
 package io.gramme.http.probe;
 
 import io.gramme.cluster.liveness.FormatVersions;
+import io.gramme.cluster.liveness.NodeStart;
 import io.gramme.cluster.liveness.PeerProbe;
 import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.core.model.NodeId;
@@ -68,7 +69,8 @@ public record RingProbe(HttpPeerProbe http, PeerClocks clocks) implements PeerPr
               Set.copyOf(cluster.clusterGone().orElse(List.of())),
               mark(cluster),
               cluster.emptied().orElse(false),
-              cluster.syncMark().orElse(0L)));
+              cluster.syncMark().orElse(0L),
+              cluster.startId().orElse(NodeStart.NO_ID)));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

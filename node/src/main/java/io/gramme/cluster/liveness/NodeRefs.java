@@ -46,8 +46,8 @@ public final class NodeRefs<T> {
    * Lets this node receive messages at the {@link RingPaths} of a ring. Earlier paths stay, because
    * peers use them until their next probe.
    */
-  public static void openPaths(RingIdentity ring, long startCount, ActorContext<?> guardian) {
-    for (String name : RingPaths.actorNames(ring, startCount))
+  public static void openPaths(RingIdentity ring, int startId, ActorContext<?> guardian) {
+    for (String name : RingPaths.actorNames(ring, startId))
       if (guardian.getChild(name).isEmpty()) guardian.spawn(Behaviors.empty(), name);
   }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.pekko.cluster.Member;
 
 /**
  * One start of a node. The roles of a member of the Pekko cluster identify it.
@@ -13,8 +14,12 @@ import java.util.stream.Stream;
  */
 public record NodeStart(NodeId id, long startCount) {
 
+  /** The {@link #idOf id} of a start of 0.6.0, which has no path of its own. */
+  public static final int NO_ID = 0;
+
   private static final String NODE_ROLE = "node-";
   private static final String START_ROLE = "inc-";
+  private static final String HAS_ID_ROLE = "start_id";
 
   /**
    * The roles that the last release checks before a start has answered its probe. Without them, it
@@ -30,7 +35,17 @@ public record NodeStart(NodeId id, long startCount) {
 
   /** The cluster roles of this start in this version. */
   public List<String> ownRoles() {
-    return Stream.concat(roles().stream(), CHECKED_BY_LAST_RELEASE.stream()).toList();
+    return Stream.of(roles(), CHECKED_BY_LAST_RELEASE, List.of(HAS_ID_ROLE))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /**
+   * The random id of a member's start, for its {@link RingPaths}. The count does not suffice: with
+   * a clock that is far behind, a snapshot repeats that of the start which has followed it.
+   */
+  public static int idOf(Member member) {
+    return member.hasRole(HAS_ID_ROLE) ? (int) member.uniqueAddress().longUid() | 1 : NO_ID;
   }
 
   /** The cluster role that names a start. */

@@ -344,7 +344,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command> {
     boolean isSelf = member.address().toString().equals(cluster.address());
     cluster.removeEarlierStarts(reported, isSelf);
 
-    update(peerTable.reported(reported, member.address().toString()));
+    update(peerTable.reported(reported, NodeStart.idOf(member), member.address().toString()));
   }
 
   /** Checks whether the suspected peers still listen. */
@@ -412,7 +412,8 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command> {
         cluster.downAddresses(),
         disk.mark(),
         disk.lacksData(),
-        dependencies.syncMark().getAsLong());
+        dependencies.syncMark().getAsLong(),
+        cluster.startId());
   }
 
   private void update(PeerTable next) {

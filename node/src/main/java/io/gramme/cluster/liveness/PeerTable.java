@@ -94,7 +94,7 @@ record PeerTable(
     PeerAddresses updatedAddresses =
         refusal(answer).isPresent()
             ? addresses.only(id -> !id.equals(probed.node()))
-            : addresses.answered(answer, pathsOf(answer), nowMillis);
+            : addresses.answered(answer, pathsOf(answer).ofStart(answer.startId()), nowMillis);
     return new PeerTable(
         endpoints, updatedAddresses, withLast(probed.node(), answer), writesFormat6);
   }
@@ -118,9 +118,9 @@ record PeerTable(
   }
 
   /** Adds a start of a node that the Pekko cluster reports. */
-  PeerTable reported(NodeStart reported, String address) {
+  PeerTable reported(NodeStart reported, int startId, String address) {
     if (endpoints.of(reported.id()).isEmpty() || isRejected(reported.id())) return this;
-    RingPaths paths = RingPaths.of(endpoints.identity());
+    RingPaths paths = RingPaths.of(endpoints.identity()).ofStart(startId);
     return new PeerTable(
         endpoints, addresses.reported(reported, address, paths), lastAnswers, writesFormat6);
   }
@@ -163,10 +163,7 @@ record PeerTable(
     return endpoints.mayJoin() ? endpoints.members() : 0;
   }
 
-  /**
-   * The peers that are reachable from this node, and their addresses. Before format 6, a peer can
-   * run 0.6.0, which has no path for its start.
-   */
+  /** The peers that are reachable from this node, and their addresses. */
   Peers peers(Function<PeerAddresses.Entry, ClusterReport> reports, long nowMillis) {
     return addresses.peers((id, entry) ->
         new Peers.Peer(
@@ -174,7 +171,7 @@ record PeerTable(
             entry.address(),
             entry.isReachable(reports.apply(entry), nowMillis),
             false,
-            writesFormat6 ? entry.paths().ofStart(entry.startCount()) : entry.paths()));
+            entry.paths()));
   }
 
   /**

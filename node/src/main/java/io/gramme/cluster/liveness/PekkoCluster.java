@@ -44,6 +44,11 @@ final class PekkoCluster {
     return cluster.selfMember().address().toString();
   }
 
+  /** The id of this start of the node. */
+  int startId() {
+    return NodeStart.idOf(cluster.selfMember());
+  }
+
   /** Whether this node is a member. */
   boolean isMember() {
     return isPresent(cluster.selfMember().status());

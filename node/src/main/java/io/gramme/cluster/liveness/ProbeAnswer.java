@@ -29,6 +29,7 @@ import java.util.Set;
  * @param isEmptied whether it started without data, or has kept outdated data, and its peers have
  *     not repaired it yet
  * @param syncMark grows while its disk takes writes; 0 if it has none
+ * @param startId see {@link NodeStart#idOf}
  */
 public record ProbeAnswer(
     NodeId id,
@@ -45,7 +46,8 @@ public record ProbeAnswer(
     Set<String> downAddresses,
     ReapMark mark,
     boolean isEmptied,
-    long syncMark) {
+    long syncMark,
+    int startId) {
 
   /** The words by which the status recognizes this {@link #refusal}. */
   public static final String OF_ANOTHER_RING = " of another ring answers at ";
@@ -72,7 +74,8 @@ public record ProbeAnswer(
         Set.of(),
         ReapMark.NEW,
         false,
-        0);
+        0,
+        NodeStart.NO_ID);
   }
 
   /**

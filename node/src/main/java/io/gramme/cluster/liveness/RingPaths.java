@@ -35,17 +35,18 @@ public record RingPaths(String forData, String forGossip) {
    * These paths, with data only for one start. A snapshot takes the port of the start that has
    * followed it, and must answer no peer that has not compared its reap mark.
    */
-  RingPaths ofStart(long startCount) {
-    return new RingPaths(forData + actorName(startCount) + "/../", forGossip);
+  RingPaths ofStart(int startId) {
+    if (startId == NodeStart.NO_ID) return this;
+    return new RingPaths(forData + actorName(startId) + "/../", forGossip);
   }
 
   /** The idle actors of a node of a ring: one is for peers that lack its founders. */
-  static List<String> actorNames(RingIdentity ring, long startCount) {
-    return List.of(actorName(ring), actorName(RingIdentity.of(ring.root())), actorName(startCount));
+  static List<String> actorNames(RingIdentity ring, int startId) {
+    return List.of(actorName(ring), actorName(RingIdentity.of(ring.root())), actorName(startId));
   }
 
-  private static String actorName(long startCount) {
-    return "start-" + startCount;
+  private static String actorName(int startId) {
+    return "start-" + Integer.toHexString(startId);
   }
 
   private static String actorName(RingIdentity ring) {

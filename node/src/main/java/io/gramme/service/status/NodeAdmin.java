@@ -392,7 +392,8 @@ public final class NodeAdmin implements Admin {
                 Optional.of(self.mark().stored()),
                 Optional.of(self.mark().agreed()),
                 Optional.of(self.isEmptied()),
-                Optional.of(self.syncMark()).filter(it -> it > 0)))
+                Optional.of(self.syncMark()).filter(it -> it > 0),
+                Optional.of(self.startId())))
         .orElse(NodeSelf.Cluster.NONE);
   }
 }

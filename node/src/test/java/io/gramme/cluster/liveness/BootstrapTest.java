@@ -303,6 +303,7 @@ class BootstrapTest {
         Set.of(from),
         ReapMark.NEW,
         false,
+        0,
         0);
   }
 

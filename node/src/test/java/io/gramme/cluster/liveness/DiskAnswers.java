@@ -74,6 +74,7 @@ final class DiskAnswers {
         Set.of(),
         mark,
         isEmptied,
+        0,
         0);
   }
 }

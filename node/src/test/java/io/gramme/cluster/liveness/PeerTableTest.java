@@ -1,5 +1,6 @@
 package io.gramme.cluster.liveness;
 
+import static io.gramme.cluster.liveness.NodeStart.NO_ID;
 import static io.gramme.cluster.ringstate.Nodes.ANN;
 import static io.gramme.cluster.ringstate.Nodes.BOB;
 import static io.gramme.cluster.ringstate.Nodes.CAT;
@@ -41,7 +42,7 @@ class PeerTableTest {
   @Test
   void ignoresAnswersOfUnknownNodes() {
     assertThat(TABLE.answered(at(answer(ANN, 1)), 5)).isEqualTo(TABLE);
-    assertThat(TABLE.reported(new NodeStart(ANN, 7), "pekko://gramme@a:1")).isEqualTo(TABLE);
+    assertThat(TABLE.reported(new NodeStart(ANN, 7), NO_ID, "pekko://gramme@a:1")).isEqualTo(TABLE);
     assertThat(peers(TABLE.answered(at(answer(BOB, 1)), 5))).containsExactly(BOB);
   }
 
@@ -54,7 +55,7 @@ class PeerTableTest {
 
     assertThat(table.withoutWell(all, "own", entry -> ClusterReport.SILENT)).isEqualTo(all);
     assertThat(table.withoutWell(all, "other", answers)).isEqualTo(all);
-    PeerTable restarted = table.reported(new NodeStart(BOB, 2), "pekko://gramme@bob:2");
+    PeerTable restarted = table.reported(new NodeStart(BOB, 2), NO_ID, "pekko://gramme@bob:2");
     assertThat(restarted.withoutWell(all, "own", answers)).isEqualTo(all);
   }
 
@@ -79,7 +80,7 @@ class PeerTableTest {
     assertThat(after.lastAnswers()).containsEntry(BOB, unsupported);
     assertThat(before.newRefusals(after)).singleElement().asString().contains("wire format 9");
     assertThat(after.newRefusals(after.answered(at(unsupported), 7))).isEmpty();
-    assertThat(peers(after.reported(new NodeStart(BOB, 8), "pekko://gramme@b:1"))).isEmpty();
+    assertThat(peers(after.reported(new NodeStart(BOB, 8), NO_ID, "pekko://gramme@b:1"))).isEmpty();
     assertThat(after.ofParticipants(List.of(at(unsupported)))).isEmpty();
   }
 
@@ -220,7 +221,7 @@ class PeerTableTest {
         PeerTable.NONE.withEndpoints(
             new PeerEndpoints(RingIdentity.NONE, 1, 21, many, Map.of(), true));
     assertThat(ring.nodesToProbe(0, false, PRESENT, 0)).hasSize(20);
-    for (NodeId id : many.keySet()) ring = ring.reported(new NodeStart(id, 1), address(id));
+    for (NodeId id : many.keySet()) ring = ring.reported(new NodeStart(id, 1), NO_ID, address(id));
     Set<NodeId> probed = new HashSet<>();
     for (int turn = 0; turn < 5; turn++) {
       assertThat(ring.nodesToProbe(turn, true, PRESENT, 0)).hasSize(8);
@@ -232,13 +233,13 @@ class PeerTableTest {
   /** Other members monitor the peer, but only this node cannot reach it. */
   @Test
   void presentPeerIsUnreachableAfterTwoMissedProbes() {
-    PeerTable table = TABLE.reported(new NodeStart(BOB, 1), address(BOB));
+    PeerTable table = TABLE.reported(new NodeStart(BOB, 1), NO_ID, address(BOB));
     assertThat(table.peers(PRESENT, 9).reachable()).containsExactly(BOB);
     PeerTable once = table.missed(ROUND, Set.of(BOB, CAT));
     assertThat(once.peers(PRESENT, 9).reachable()).containsExactly(BOB);
     PeerTable twice = once.missed(ROUND, Set.of(BOB));
     assertThat(twice.peers(PRESENT, 9).reachable()).isEmpty();
-    PeerTable reportedAgain = twice.reported(new NodeStart(BOB, 1), address(BOB));
+    PeerTable reportedAgain = twice.reported(new NodeStart(BOB, 1), NO_ID, address(BOB));
     assertThat(reportedAgain.peers(PRESENT, 9).reachable()).isEmpty();
     assertThat(twice.answered(at(answer(BOB, 1)), 9).peers(PRESENT, 9).reachable())
         .containsExactly(BOB);
@@ -246,7 +247,7 @@ class PeerTableTest {
 
   @Test
   void isolatedNodeDoesNotCountMissedProbes() {
-    PeerTable table = TABLE.reported(new NodeStart(BOB, 1), address(BOB));
+    PeerTable table = TABLE.reported(new NodeStart(BOB, 1), NO_ID, address(BOB));
     for (int round = 0; round < 5; round++) table = table.missed(ROUND, ROUND);
     assertThat(table.peers(PRESENT, 9).reachable()).containsExactly(BOB);
   }
@@ -280,7 +281,7 @@ class PeerTableTest {
     PeerTable ring =
         PeerTable.NONE.withEndpoints(
             new PeerEndpoints(RingIdentity.NONE, 1, 101, many, Map.of(), true));
-    for (NodeId id : many.keySet()) ring = ring.reported(new NodeStart(id, 1), address(id));
+    for (NodeId id : many.keySet()) ring = ring.reported(new NodeStart(id, 1), NO_ID, address(id));
     NodeId suspected = new NodeId("n50");
     Function<PeerAddresses.Entry, ClusterReport> reports =
         entry ->
@@ -318,6 +319,7 @@ class PeerTableTest {
         Set.of(),
         ReapMark.NEW,
         false,
+        0,
         0);
   }
 
@@ -356,6 +358,7 @@ class PeerTableTest {
         Set.of(),
         ReapMark.NEW,
         false,
+        0,
         0);
   }
 }

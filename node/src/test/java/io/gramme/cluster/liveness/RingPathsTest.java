@@ -28,7 +28,7 @@ class RingPathsTest {
   private static final RingIdentity RELEASED = founded(ANN, BOB).identity();
   private static final RingIdentity OURS = RELEASED.foundedBy(List.of("ours"));
   private static final RingIdentity THEIRS = RELEASED.foundedBy(List.of("theirs"));
-  private static final long START = 7;
+  private static final int START_ID = 7;
   private static final Config REMOTE =
       ConfigFactory.parseString(
               """
@@ -61,27 +61,30 @@ class RingPathsTest {
     refs.forGossip(BOB, afterAnswer(OURS)).tell("gossip");
     refs.on(BOB, afterAnswer(RingIdentity.NONE)).tell("hint for an empty member");
     NodeStart start = new NodeStart(BOB, 2);
-    PeerTable reported = table().reported(start, address());
+    PeerTable reported = table().reported(start, START_ID, address());
     refs.all(peers(reported)).get(BOB).tell("key for a member of the Pekko cluster");
 
     refs.at(address()).tell("last");
     received.expectMessage("last");
   }
 
+  /** All starts have the same count, and the ring has not switched to format 6. */
   @Test
   void deliversNoDataToAnotherStartAtSameAddress() {
     open(OURS);
-    refs.on(BOB, peers(answered(OURS, START - 1).inFormat6())).tell("key for the last start");
-    PeerTable reported = table().inFormat6().reported(new NodeStart(BOB, START + 1), address());
+    refs.on(BOB, peers(answered(OURS, START_ID - 2))).tell("key for the last start");
+    PeerTable reported = table().reported(new NodeStart(BOB, 1), START_ID + 2, address());
     refs.on(BOB, peers(reported)).tell("key for a member of the Pekko cluster");
 
-    refs.on(BOB, peers(answered(OURS, START).inFormat6())).tell("key");
+    refs.on(BOB, afterAnswer(OURS)).tell("key");
     received.expectMessage("key");
   }
 
   @Test
-  void namesNoStartWhilePeerCanRunLastRelease() {
-    assertThat(afterAnswer(OURS).peer(BOB)).map(Peers.Peer::paths).contains(RingPaths.of(OURS));
+  void namesNoStartOfLastRelease() {
+    Peers peers = peers(answered(OURS, NodeStart.NO_ID));
+
+    assertThat(peers.peer(BOB)).map(Peers.Peer::paths).contains(RingPaths.of(OURS));
   }
 
   @Test
@@ -122,7 +125,7 @@ class RingPathsTest {
       context.spawn(
           Behaviors.monitor(String.class, received.getRef(), Behaviors.ignore()), "inbox");
       return Behaviors.receiveMessage(ring -> {
-        NodeRefs.openPaths(ring, START, context);
+        NodeRefs.openPaths(ring, START_ID, context);
         received.getRef().tell("open");
         return Behaviors.same();
       });
@@ -139,14 +142,14 @@ class RingPathsTest {
   }
 
   private Peers afterAnswer(RingIdentity ring) {
-    return peers(answered(ring, START));
+    return peers(answered(ring, START_ID));
   }
 
-  private PeerTable answered(RingIdentity ring, long startCount) {
+  private PeerTable answered(RingIdentity ring, int startId) {
     var answer =
         new ProbeAnswer(
             BOB,
-            startCount,
+            1,
             address(),
             "",
             0,
@@ -159,7 +162,8 @@ class RingPathsTest {
             Set.of(),
             ReapMark.NEW,
             false,
-            0);
+            0,
+            startId);
     return table().answered(new Probed(BOB, "bob:1", answer), 0);
   }
 

@@ -99,6 +99,7 @@ class AddressBookTest {
         Set.of(),
         ReapMark.NEW,
         false,
+        0,
         0);
   }
 }

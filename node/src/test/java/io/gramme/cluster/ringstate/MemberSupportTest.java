@@ -172,6 +172,7 @@ class MemberSupportTest {
         Set.of(),
         ReapMark.NEW,
         false,
+        0,
         0);
   }
 }

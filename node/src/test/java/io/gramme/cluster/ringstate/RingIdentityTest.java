@@ -187,6 +187,7 @@ class RingIdentityTest {
         Set.of(),
         ReapMark.NEW,
         false,
+        0,
         0);
   }
 }

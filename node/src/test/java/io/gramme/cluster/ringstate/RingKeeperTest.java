@@ -387,6 +387,7 @@ class RingKeeperTest {
         Set.of(),
         ReapMark.NEW,
         false,
+        0,
         0);
   }
 

@@ -120,6 +120,7 @@ class SearchRulesTest {
         Set.of(),
         ReapMark.NEW,
         false,
+        0,
         0);
   }
 

@@ -85,6 +85,7 @@ public final class SimulatedAddresses {
         Set.of(),
         ReapMark.NEW,
         false,
+        0,
         0);
   }
 

@@ -241,6 +241,7 @@ class NodeAdminTest {
             Set.of(),
             ReapMark.NEW,
             false,
+            0,
             0);
     view.publishProbeAnswers(new TreeMap<>(Map.of(BOB, bob)));
     assertThat(admin.members().get(1).id()).isEqualTo("bob");

@@ -265,6 +265,7 @@ final class SimulatedNode implements SimulatedRingNode.Network, SimulatedTransfe
         Set.of(),
         ReapMark.NEW,
         false,
+        0,
         0);
   }
 
