@@ -101,12 +101,14 @@ class ConditionalReadTest {
     server.store.advanceClock(Duration.ofHours(2));
     put("future", "", "x");
     server.store.advanceClock(Duration.ofHours(-2));
+    long before = seconds(get("text", ""), "Date");
     RawResponse response = get("future", "");
-    assertThat(date(response, "Last-Modified")).isEqualTo(date(response, "Date"));
+    // A new second can begin while the node builds the response.
+    assertThat(seconds(response, "Last-Modified")).isBetween(before, seconds(response, "Date"));
   }
 
-  private static HttpDate date(RawResponse response, String name) {
-    return HttpDate.parse(response.header(name)).orElseThrow();
+  private static long seconds(RawResponse response, String name) {
+    return HttpDate.parse(response.header(name)).orElseThrow().seconds();
   }
 
   @ParameterizedTest
