@@ -6,10 +6,10 @@ import io.gramme.cluster.buckets.BucketKeeper;
 import io.gramme.cluster.catalog.CatalogKeeper;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.NodeRefs;
-import io.gramme.cluster.liveness.NodeStart;
 import io.gramme.cluster.liveness.PeerEndpoints;
 import io.gramme.cluster.liveness.PeerMonitor;
 import io.gramme.cluster.liveness.Peers;
+import io.gramme.cluster.liveness.PekkoCluster;
 import io.gramme.cluster.ringstate.RingDelta;
 import io.gramme.cluster.ringstate.RingGossip;
 import io.gramme.cluster.ringstate.RingKeeper;
@@ -70,7 +70,6 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
-import org.apache.pekko.cluster.typed.Cluster;
 
 /**
  * The parent of a node's actors. It starts them and forwards ring, peer and bucket changes to them.
@@ -373,7 +372,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
 
   private Behavior<Command> onRingStatePublished(RingStatePublished message) {
     // Peers use these paths as soon as the answers to their probes name the ring.
-    int startId = NodeStart.idOf(Cluster.get(getContext().getSystem()).selfMember());
+    int startId = new PekkoCluster(getContext().getSystem()).startId();
     NodeRefs.openPaths(message.state().identity(), startId, getContext());
     dependencies.view().publishState(message.state());
     if (message.state().isBlank()) {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.pekko.cluster.Member;
 
 /**
  * One start of a node. The roles of a member of the Pekko cluster identify it.
@@ -43,9 +42,12 @@ public record NodeStart(NodeId id, long startCount) {
   /**
    * The random id of a member's start, for its {@link RingPaths}. The count does not suffice: with
    * a clock that is far behind, a snapshot repeats that of the start which has followed it.
+   *
+   * @param uid the unique id of the member's actor system
    */
-  public static int idOf(Member member) {
-    return member.hasRole(HAS_ID_ROLE) ? (int) member.uniqueAddress().longUid() | 1 : NO_ID;
+  static int idOf(Set<String> roles, long uid) {
+    // An odd number is never NO_ID.
+    return roles.contains(HAS_ID_ROLE) ? (int) uid | 1 : NO_ID;
   }
 
   /** The cluster role that names a start. */

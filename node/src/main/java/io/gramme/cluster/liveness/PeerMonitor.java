@@ -344,7 +344,8 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command> {
     boolean isSelf = member.address().toString().equals(cluster.address());
     cluster.removeEarlierStarts(reported, isSelf);
 
-    update(peerTable.reported(reported, NodeStart.idOf(member), member.address().toString()));
+    int startId = PekkoCluster.startIdOf(member);
+    update(peerTable.reported(reported, startId, member.address().toString()));
   }
 
   /** Checks whether the suspected peers still listen. */

@@ -21,14 +21,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The Pekko cluster: its state as this node sees it, and changes of its members. */
-final class PekkoCluster {
+public final class PekkoCluster {
 
   private static final Logger LOG = LoggerFactory.getLogger(PekkoCluster.class);
 
   private final Cluster cluster;
   private final GossipPace pace;
 
-  PekkoCluster(ActorSystem<?> system) {
+  public PekkoCluster(ActorSystem<?> system) {
     this.cluster = Cluster.get(system);
     this.pace = new GossipPace(cluster.settings().MonitoredByNrOfMembers());
   }
@@ -45,8 +45,12 @@ final class PekkoCluster {
   }
 
   /** The id of this start of the node. */
-  int startId() {
-    return NodeStart.idOf(cluster.selfMember());
+  public int startId() {
+    return startIdOf(cluster.selfMember());
+  }
+
+  static int startIdOf(Member member) {
+    return NodeStart.idOf(member.getRoles(), member.uniqueAddress().longUid());
   }
 
   /** Whether this node is a member. */
