@@ -13,7 +13,7 @@ require_test_classpath() {
   done
   [ -f "$file" ] && [ -d "$dir/test-classes" ] || built=false
   if ! "$built" || [ -n "$(find "${sources[@]}" -newer "$file" -print -quit)" ]; then
-    command -v mvn >/dev/null 2>&1 || die "Maven is not installed. The build of the tests of $1 needs version 3.8 or newer." 2
+    command -v mvn >/dev/null 2>&1 || die "Maven is not installed. The build of the tests of $1 needs version 3.10 or newer." 2
     complain "Building the tests of $1."
     (cd "$ROOT" && mvn -B -q process-test-classes -pl "$1" -am) >&2 || die "The build of the tests of $1 failed. Maven prints the reason above."
     touch "$file"
