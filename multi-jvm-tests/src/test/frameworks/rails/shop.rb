@@ -15,7 +15,7 @@ class Shop < Rails::Application
   config.logger = Logger.new($stdout)
   config.secret_key_base = "only for tests"
 
-  config.cache_store = :redis_cache_store, { url: ENV["REDIS_URL"], namespace: "cache" }
+  config.cache_store = :redis_cache_store, { url: ENV["REDIS_URL"], namespace: "cache", read_timeout: 10 }
   config.session_store :redis_store, servers: [ENV["REDIS_URL"]], expire_after: 2.hours
 end
 
