@@ -2,6 +2,10 @@
 
 import { keyPath, Ring } from './gramme.mjs';
 
+if (process.argv.length !== 4) {
+  console.error('Usage: GRAMME_NODE=HOST:PORT,... node cart.mjs CUSTOMER ARTICLE');
+  process.exit(1);
+}
 const [customer, article] = process.argv.slice(2);
 const ring = new Ring();
 const key = keyPath('siblings', 'carts', customer);

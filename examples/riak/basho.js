@@ -13,7 +13,9 @@ new Riak.Client(['127.0.0.1:8087'], async (error, client) => {
   const cart = [...new Set([...stored, process.argv[2]])].sort().join(',');
 
   const value = new Riak.Commands.KV.RiakObject().setContentType('text/plain').setValue(cart);
-  await promisify(client.storeValue).call(client, { ...key, value, vclock: read.vclock });
+  // A new cart has the vclock null, which the library rejects in a write.
+  const vclock = read.vclock ?? undefined;
+  await promisify(client.storeValue).call(client, { ...key, value, vclock });
   console.log(cart);
   client.stop();
 });

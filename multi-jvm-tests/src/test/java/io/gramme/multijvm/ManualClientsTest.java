@@ -27,6 +27,7 @@ record ManualClientsTest(DocumentationRun run) {
       String key = program.substring(0, 4);
       String cart = " http://127.0.0.1:8098/types/siblings/buckets/carts/keys/%2B" + key;
       String add = program + " +" + key;
+      assertThat(run.typed("! " + add + " tea jam 2>&1").text()).startsWith("Usage: GRAMME_NODE");
       assertThat(run.typed(add + " tea").text()).isEqualTo("tea\n");
       // The delete has not seen the second value, so that the siblings include a tombstone.
       run.typed("context=$(curl -I" + cart + " | tr -d '\\r' | grep X-Riak-Vclock)");
@@ -40,7 +41,7 @@ record ManualClientsTest(DocumentationRun run) {
 
   @Test
   void clientsOfRiakForJavaAndJavaScriptAddToOneCart() throws IOException {
-    run.typed("curl -X PUT -d jam http://127.0.0.1:8098/types/siblings/buckets/carts/keys/fay");
+    assertThat(add("jam", "node", "basho.js")).contains("jam\n");
     run.typed("curl -X PUT -d tea http://127.0.0.1:8098/types/siblings/buckets/carts/keys/fay");
     String java =
         "java -XX:TieredStopAtLevel=1 --add-opens java.base/java.nio=ALL-UNNAMED"
