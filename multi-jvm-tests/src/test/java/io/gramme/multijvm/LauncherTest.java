@@ -89,6 +89,19 @@ final class LauncherTest {
     assertThat(type("scripts/gramme status").text()).contains("id       ann");
   }
 
+  /** A loss of power can empty a file that was not synced, and undo a rename in such a folder. */
+  @Test
+  void syncsTheOptionsForTheNextStart() throws Exception {
+    String showSynced =
+        """
+        sync() { if [ -d "$1" ]; then echo "folder: $(<"$1/options")"; else echo "file: $(<"$1")"; fi; }
+        export -f sync
+        """;
+    String option = "-Dconfig.file=" + INSTALLED.resolve("other/application.conf");
+    assertThat(type(showSynced + "scripts/gramme start --no-wait --conf other").text())
+        .containsSubsequence("file: " + option, "folder: " + option);
+  }
+
   @Test
   void acceptsTheSameOptionsInTheLauncherAndInTheProgram() throws Exception {
     assertThat(type(START + " --conf=other --run=second")).matches(LauncherTest::isDone);
